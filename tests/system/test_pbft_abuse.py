@@ -12,11 +12,11 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
-from quorate.kernel import Authenticated
-from quorate.protocols.byzantine.pbft import client, replica
-from quorate.protocols.byzantine.pbft.messages import Reply, Request
-from quorate.protocols.byzantine.pbft.state import Operation
-from quorate.runtime.keys import KEY_BYTES, public_of
+from quorate.kernel import Authenticated, Signed
+from quorate.protocols.byzantine.pbft import bounds, client
+from quorate.protocols.byzantine.pbft.messages import MissingBatch, Prepare, Reply, Request
+from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation
+from quorate.runtime.keys import KEY_BYTES, Keys, public_of
 from quorate.runtime.node import HOST
 from quorate.server.replica import Server
 from quorate.store.api import messages
@@ -84,8 +84,40 @@ def test_a_request_beyond_a_limit_is_not_ordered(padded: str) -> None:
         await asyncio.sleep(0.3)
         assert cluster.replicator("n1").machine.slot == (padded == "nothing")
 
-    with mock.patch.object(replica, "OPERATION_BYTES_MAX", 100):
+    with mock.patch.object(bounds, "OPERATION_BYTES_MAX", 100):
         beside_cluster(work)
+
+
+@pytest.mark.parametrize("requests", [BATCH_MAX, BATCH_MAX + 1])
+def test_no_signature_of_an_oversized_batch_is_verified(requests: int) -> None:
+    async def work(world: World, cluster: SimulatedCluster, user: AsyncClient) -> None:
+        await asyncio.sleep(1)
+        batch = (Signed("n4", Operation("n4", 1, b"")),) * requests
+        with mock.patch.object(Keys, "has_signed", return_value=True) as has_signed:
+            send_from_n4(cluster, MissingBatch(batch))
+            await asyncio.sleep(0.1)
+        assert has_signed.called == (requests == BATCH_MAX)
+
+    beside_cluster(work)
+
+
+@pytest.mark.parametrize("is_faulty", [False, True])
+def test_a_replica_may_not_put_many_messages_into_one_frame(is_faulty: bool) -> None:
+    """The 2,000 votes take more than 100 kB, so a correct replica sends them in several frames."""
+
+    async def work(world: World, cluster: SimulatedCluster, user: AsyncClient) -> None:
+        await asyncio.sleep(1)
+        transport = cluster.servers["n4"].node.transport
+        if is_faulty:
+            transport._shared_frame_bytes = transport.limits.frame_bytes
+        for view in range(2_000):
+            transport.send("n1", "n4", "n1", Prepare(view, 1, bytes(32)))
+        transport.flush()
+        await asyncio.sleep(0.1)
+        counts = cluster.servers["n1"].node.transport.counts
+        assert (counts["messages received"] < 2_000) == is_faulty
+
+    beside_cluster(work)
 
 
 @pytest.mark.parametrize("signed", [False, True])

@@ -23,5 +23,8 @@ class PeerPolicy:
         return True
 
     def filter(self, peer: NodeId, envelopes: list[Envelope]) -> list[Envelope]:
-        """Return those messages of a frame that the node should handle."""
+        """Return those messages of a frame that the node should handle.
+
+        Their signatures are verified afterwards, so that a dropped message costs little.
+        """
         return envelopes

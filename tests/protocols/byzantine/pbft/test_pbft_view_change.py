@@ -281,7 +281,7 @@ FOUR_PREPARED = (knowing("r1", PA), knowing("r2", PA), leaving("r3"), leaving("r
         (begun(START, *THREE[:2], THREE[0]), Ignore("not the state that the view must begin with")),
         (
             begun(START, *THREE[:2], leaving("c1")),
-            Ignore("not the state that the view must begin with"),
+            Ignore("larger than a correct node would send"),
         ),
         (
             begun(START, *THREE[:2], leaving("r4", 5)),

@@ -64,6 +64,8 @@ def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneRepl
         (COPY, (COPY, COPY, MEMBER), COPY),
         (COPY, (COPY, BLANK, BLANK), COPY),
         (COPY, (COPY, FORK, BLANK), FORK),
+        (COPY, (COPY, COPY, OTHER), FORK),
+        (COPY, (COPY, COPY, RENAMED), COPY),  # n4 has the volume of a rehearsal
         (MEMBER, (RENAMED, RENAMED, RENAMED), MEMBER),
     ],
 )
@@ -71,6 +73,20 @@ def test_the_next_stage(tmp_path: Path, own: StoreLabel, peers: Any, expected: S
     assert replica_at(tmp_path, own, *peers).replicator.store_check.own == expected
     if expected != own:
         assert read_record(tmp_path, has_voted=False).stage is expected.stage
+
+
+@pytest.mark.parametrize(
+    ("peers", "advice"),
+    [
+        ((RENAMED, RENAMED, RENAMED), "run `quorate member replace n1`"),
+        ((COPY, COPY, RENAMED), "the store of n4 was formed from earlier copies"),
+        ((MEMBER, MEMBER, MEMBER), "until it has caught up"),
+    ],
+)
+def test_a_copy_promises_to_catch_up_only_if_it_can(
+    tmp_path: Path, peers: Any, advice: str
+) -> None:
+    assert advice in replica_at(tmp_path, COPY, *peers).replicator.store_check.problem()
 
 
 @pytest.mark.parametrize(

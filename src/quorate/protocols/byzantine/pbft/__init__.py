@@ -13,12 +13,15 @@ authors have added for that backup. Replicas ask for the messages that they have
 transfer sends the whole state of the built-in service. A host that provides its own service must
 transfer that service's state itself, and cannot use tentative execution. Tentative execution,
 read-only operations and the agreed clock are off by default. The modules `reading`, `forwarding`
-and `clock` describe how the last two differ from the papers.
+and `clock` describe how the last two differ from the papers. A replica remembers its votes for at
+most 16 batches at each sequence number. A primary sends prepares for the batches with which its
+view starts.
 
 Parts: `replica` and `client` are the roles, and `messages` and `state` hold what they exchange.
 `checkpoint_votes`, `view_changes` and `new_view` have the rules for checkpoints and view changes,
-`pending` those for waiting requests, and `host` tracks the service that executes them. `clock`,
-`delays`, `reading`, `forwarding`, `min_throughput`, `resend_limit` and `tentative` are extensions.
+`pending` those for waiting requests, and `bounds` the limits for messages. `host` tracks the
+service that executes the requests. `clock`, `delays`, `reading`, `forwarding`, `min_throughput`,
+`resend_limit` and `tentative` are extensions.
 `shipped` is the configuration that the Quorate service runs, and `stub_host` stands in for that
 service in the worlds `shipped` and `shipped_small`. The worlds `main` and `small` run the paper's
 protocol.

@@ -45,7 +45,7 @@ class CheckpointVotes(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """Record a vote. Only a replica's first vote for a sequence number counts."""
         known = dict(self.latest.get(src) or ())
         known.setdefault(m.seq, m.digest)
-        most = group.window // group.interval + 1
+        most = group.checkpoints_per_window
         # Of the votes that are not at a multiple of the interval, only the newest is kept.
         kept = [
             (seq, digest)

@@ -69,6 +69,11 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self.strong.nodes
 
     @property
+    def checkpoints_per_window(self) -> int:
+        """How many checkpoints fit between the water marks, with both marks included."""
+        return self.window // self.interval + 1
+
+    @property
     def forwards(self) -> bool:
         """Whether replicas that were left out get decisions from the others (see `forwarding`)."""
         return self.served or self.reads

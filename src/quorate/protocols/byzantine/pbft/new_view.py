@@ -8,7 +8,10 @@ checkpoint, there may never be anything to choose.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Mapping
+
+from msgspec.structs import replace
 
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Group, ViewChange, ViewChangeBody, ViewStart
@@ -31,10 +34,16 @@ def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
     start = checkpoint(group, bodies)
     if start is None:
         return None
-    seqs = [seq for body in bodies.values() for seq, _ in body.prepared]
+    # A faulty replica may claim to have prepared batch 2**60, and the loop below would never end.
+    # Nothing was committed beyond the window: a quorum has its stable checkpoints at or below the
+    # start, and a batch is committed only if a correct replica of that quorum has voted for it.
+    top = start[0] + group.window
+    seqs = [seq for body in bodies.values() for seq, _ in body.prepared if seq <= top]
+    wanted = range(start[0] + 1, max(seqs, default=0) + 1)
+    parts = {node: _split(body, wanted) for node, body in bodies.items()}
     chosen = []
-    for seq in range(start[0] + 1, max(seqs, default=0) + 1):
-        digest = request(group, bodies, seq)
+    for seq in wanted:
+        digest = request(group, {node: parts[node][seq] for node in bodies}, seq)
         if digest is None:
             return None
         chosen.append(digest)
@@ -43,6 +52,20 @@ def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
     while chosen and chosen[-1] == NULL and start[0] + len(chosen) not in nulls:
         chosen.pop()
     return ViewStart(*start, tuple(chosen))
+
+
+def _split(body: ViewChangeBody, seqs: range) -> dict[int, ViewChangeBody]:
+    """Split a view change by sequence number, so that each vote is looked at for one only."""
+    prepared = defaultdict(list)
+    pre_prepared = defaultdict(list)
+    for entry in body.prepared:
+        prepared[entry[0]].append(entry)
+    for entry in body.pre_prepared:
+        pre_prepared[entry[0]].append(entry)
+    return {
+        seq: replace(body, prepared=tuple(prepared[seq]), pre_prepared=tuple(pre_prepared[seq]))
+        for seq in seqs
+    }
 
 
 def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | None:

@@ -25,6 +25,7 @@ from quorate.properties.replication import (
     equivocation,
 )
 from quorate.protocols.byzantine.pbft import resend_limit
+from quorate.protocols.byzantine.pbft.bounds import PROPOSALS_MAX, is_bounded
 from quorate.protocols.byzantine.pbft.checkpoint_votes import (
     CheckpointId,
     CheckpointVotes,
@@ -104,18 +105,11 @@ EXTENSION_TOLERANCE = 2
 """A backup lets the primary assume up to this many times the delay that the backup expects."""
 PIPELINE = 4
 """The maximum number of batches that a primary has ordered but not yet executed."""
-OPERATION_BYTES_MAX = 4 << 20
-"""The maximum size of a request. No primary could order a request that is too large for a
-pre-prepare, so the backups would replace one primary after the other."""
 TIMESTAMP_MAX = 1 << 62
-"""The highest valid timestamp of a request.
-
-A replica gives each of its own requests (ticks) the timestamp that follows its last executed one.
-An attacker with the replica's old key may have chosen that last timestamp. The limit ensures that
-there is room to continue counting from it.
-"""
+"""The highest valid timestamp of a client's request. For replicas, see `timestamp_max`."""
 READERS_MAX = 1_000
 """The maximum number of waiting reads. Further clients are told to have their reads ordered."""
+OVERSIZED = "larger than a correct node would send"
 
 Votes = Map[tuple[int, NodeId], Vote]
 """The latest vote of each replica for each sequence number."""
@@ -205,8 +199,8 @@ class Replica(Actor):
 
     def missing(self) -> tuple[bytes, ...]:
         """Return the digests of the batches that this replica must execute but does not have."""
-        after = range(self.state.seq + 1, self.last + 1)
-        wanted = (self.accepted(seq) for seq in after)
+        # Only the log is searched. The view of a blank replica may start millions of batches ahead.
+        wanted = (self.accepted(seq) for seq in sorted(self.pre_prepared) if seq > self.state.seq)
         return tuple(d for d in wanted if d and d not in self.batches)
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -284,19 +278,27 @@ class Replica(Actor):
     # Requests and pre-prepares (sections 4.1 and 4.2; batches: section 5.1.4).
 
     def is_authentic(self, sealed: Sealed) -> bool:
-        """Return whether a request is from the client that it names, and of a bounded size."""
-        if len(sealed.content.op) > OPERATION_BYTES_MAX or sealed.content.timestamp > TIMESTAMP_MAX:
+        """Return whether a request is from the client that it names, with a valid timestamp."""
+        if sealed.content.timestamp > self.timestamp_max(sealed.author):
             return False
         # A group that uses signatures rejects MACs. Otherwise a faulty client could send a request
         # whose MAC only the primary can verify. The primary would order it, no backup would vote
         # for it, and all later batches would wait behind it until the view changed.
-        if not isinstance(sealed, Signed) and (
-            self.group.signed or not {*sealed.receivers} <= {*self.group.nodes}
-        ):
+        if self.group.signed and not isinstance(sealed, Signed):
             return False
         return sealed.author == sealed.content.client and sealed.convinces(self.me)
 
+    def timestamp_max(self, client: NodeId) -> int:
+        """Return the highest timestamp that a request of this client may have now."""
+        # A replica gives each of its ticks the timestamp that follows its last executed one. An
+        # attacker with r2's key may have a tick executed with the highest valid timestamp. If the
+        # limit did not rise with each batch, r2 could never request a tick again, even with a new
+        # key, and leases would not expire while r2 was the primary.
+        return TIMESTAMP_MAX + (self.state.seq if client in self.group.nodes else 0)
+
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if not self.is_authentic(m.sealed):
             return ctx.ignore("not from the client that it names")
         operation = m.sealed.content
@@ -309,11 +311,14 @@ class Replica(Actor):
             if self.group.served and src != operation.client:
                 return ctx.ignore("a result is resent only at its client's request")
             return self.reply(ctx, last)
-        if (self.leads or self.may_time(m.sealed)) and not self.add_pending(ctx, m.sealed):
+        is_awaited = self.leads or self.may_time(m.sealed)
+        if is_awaited and not self.add_pending(ctx, m.sealed):
             return ctx.ignore("already pending")
         if self.leads:
             self.propose(ctx)
-        elif src == operation.client:
+        # The faulty r4 may send requests to the backups alone. If the backups waited for those
+        # without forwarding them, they would replace a correct primary that has never seen them.
+        elif src == operation.client or (is_awaited and self.group.clock):
             ctx.send(self.group.primary(self.view), m)
 
     def may_time(self, sealed: Sealed) -> bool:
@@ -374,6 +379,8 @@ class Replica(Actor):
             self.pre_prepare(ctx, seq, batch, stamp)
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if m.view != self.view or self.leaving or src != self.group.primary(m.view):
             return ctx.ignore("not from the primary of this view")
         # The sequence numbers up to `view_start.last` were assigned by the new view, and may be
@@ -407,7 +414,11 @@ class Replica(Actor):
         is_vouched_for = self.group.weak.won(vouching)
         if not (is_vouched_for or all(map(self.is_authentic, m.batch))):
             return
-        for sealed in m.batch:  # even if the stamp is false: the view timer then runs for them
+        # The view timer runs for the requests even if the stamp is false, but only for those that
+        # the next primary would accept. The faulty r1 can strip the signature from r2's own tick,
+        # which does not change the digest. If r2 waited for that copy, it would suspect each later
+        # primary, and as the primary it would propose a batch for which nobody votes.
+        for sealed in filter(self.is_authentic, m.batch):
             self.add_pending(ctx, sealed)
         if is_vouched_for or self.is_timely(ctx, m):
             self.unverified = self.unverified.drop([seq])
@@ -425,15 +436,29 @@ class Replica(Actor):
         return name
 
     def vote(self, ctx: Context, seq: int, digest: bytes) -> None:
-        """Accept a digest for a sequence number in this view, and send a prepare as a backup."""
+        """Accept a digest for a sequence number in this view, and announce that vote."""
         ctx.require(self.leaving is None, "a replica does not vote during a view change")
         ctx.require(self.accepted(seq) is None, "a replica votes once per view and sequence number")
         vote = Vote(self.view, digest)
         earlier = [v for v in self.pre_prepared.get(seq) or () if v.digest != digest]
+        if len(earlier) >= PROPOSALS_MAX:
+            # Forgetting a vote is safe, because a new view then has less evidence and not other
+            # evidence. The oldest one goes, unless this replica has prepared its batch: no new view
+            # could start if a batch was prepared, but too few replicas vouched for it.
+            prepared = self.prepared.get(seq)
+            earlier.remove(min(v for v in earlier if not prepared or v.digest != prepared.digest))
         self.pre_prepared = self.pre_prepared.put(seq, tuple(sorted((*earlier, vote))))
-        if not self.leads:
+        if not (self.leads and self.implies_primary_vote(seq)):
             ctx.broadcast(self.others, Prepare(self.view, seq, digest))
         self.advance(ctx, seq)
+
+    def implies_primary_vote(self, seq: int) -> bool:
+        """Return whether the primary's proposal for `seq` shows that it has voted for the batch."""
+        # A pre-prepare does, but a new view does not: a lagging primary cannot vote for batches
+        # beyond its window. Suppose that r3 counted the primary r2 anyway, and prepared a batch
+        # with the faulty r4. Only r3 would vouch for that batch in the next view change. With r4
+        # silent, no later view could either choose the batch or leave it out.
+        return seq > self.view_start.last
 
     # Time (see `clock`, `delays` and `pending`).
 
@@ -479,6 +504,14 @@ class Replica(Actor):
         if self.pending.waited_ms(self.now_ms(ctx)) > self.adapted(clock).delay_ms // 2:
             ctx.send(self.group.primary(self.view), Request(self.queue()[0]))
 
+    def forward_pending(self, ctx: Context) -> None:
+        """Send all pending requests to the primary of a view that has just started."""
+        # The former primary may have shown requests to some backups only. They would suspect the
+        # new primary long before `remind_primary` had forwarded the requests one by one.
+        if self.group.clock and not self.leads:
+            for sealed in self.queue():
+                ctx.send(self.group.primary(self.view), Request(sealed))
+
     def broadcast_tick(self, ctx: Context) -> None:
         """Send this replica's pending tick, if it has one, to all other replicas."""
         # If r2 leaves view 0 alone, the others may stay in that view for months, and r2 takes
@@ -512,6 +545,8 @@ class Replica(Actor):
         known = votes.get((m.seq, src))
         if src not in self.group.nodes:
             ctx.ignore("not a replica")
+        elif not is_bounded(self.group, m):
+            ctx.ignore(OVERSIZED)
         elif not self.is_in_window(m.seq):
             ctx.ignore("outside the window")
         elif known is not None and m.view <= known.view:
@@ -531,9 +566,9 @@ class Replica(Actor):
         # of which has prepared A, and assign the sequence number to B. A quorum of commits proves
         # that f + 1 correct replicas have prepared A, and every new view hears from one of them.
         if self.prepared.get(seq) != vote:
-            # The pre-prepare counts as the primary's vote, and this replica has voted too.
-            implied = {self.me, self.group.primary(self.view)}
-            voters = self.voters(self.prepares, seq, vote) | implied
+            voters = self.voters(self.prepares, seq, vote) | {self.me}
+            if self.implies_primary_vote(seq):
+                voters |= {self.group.primary(self.view)}
             if not self.group.strong.won(voters):
                 return
             self.prepared = self.prepared.put(seq, vote)
@@ -659,6 +694,8 @@ class Replica(Actor):
         self.stabilize(ctx)
 
     def on_checkpoint(self, ctx: Context, src: NodeId, m: Checkpoint) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
         self.checkpoint_votes = self.checkpoint_votes.add(self.group, src, m)
@@ -765,6 +802,8 @@ class Replica(Actor):
         ctx.send(src, State(snapshot))
 
     def on_state(self, ctx: Context, src: NodeId, m: State) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if not self.wants(m.checkpoint_id):
             return ctx.ignore("not a confirmed state, or not a new one")
         self.restore(ctx, m.snapshot)
@@ -806,6 +845,8 @@ class Replica(Actor):
         return self.host.restoring or (self.host.running is not None and is_due)
 
     def on_missing_batch(self, ctx: Context, src: NodeId, m: MissingBatch) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if batch_digest(m.batch, m.stamp) not in self.missing():
             return ctx.ignore("not a missing batch")
         self.keep_batch(m.batch, m.stamp)
@@ -830,10 +871,14 @@ class Replica(Actor):
 
     def view_change_body(self) -> ViewChangeBody:
         """Return the content of this replica's view change."""
+        # After state transfers, a replica may have checkpoints beyond its window. Nothing is
+        # committed more than a window above the highest stable checkpoint of a correct replica, so
+        # a new view needs only the latest ones.
+        stable, *later = checkpoint_ids(self.checkpoints)
         return ViewChangeBody(
             self.view,
             self.stable_seq,
-            checkpoint_ids(self.checkpoints),
+            (stable, *later[-self.group.checkpoints_per_window :]),
             tuple(self.prepared.sorted()),
             tuple((seq, vote) for seq, votes in self.pre_prepared.sorted() for vote in votes),
         )
@@ -842,6 +887,10 @@ class Replica(Actor):
         body = m.sealed.content
         if src not in self.group.nodes or m.sealed.author != src or not m.sealed.convinces(self.me):
             return ctx.ignore("not from a replica")
+        if self.group.signed and not isinstance(m.sealed, Signed):
+            return ctx.ignore("not signed")  # the backups would reject a new view that had it
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if not is_well_formed(self.group, body):
             return ctx.ignore("no correct replica would send this")
         known = self.view_changes.latest.get(src)
@@ -862,6 +911,8 @@ class Replica(Actor):
         ctx.send(to, ViewChangeAck(body.view, m.sealed.author, digest(body)))
 
     def on_view_change_ack(self, ctx: Context, src: NodeId, m: ViewChangeAck) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         known = self.view_changes.acks.get((m.origin, src))
         if not {src, m.origin} <= {*self.group.nodes}:
             return ctx.ignore("not a replica")
@@ -906,6 +957,12 @@ class Replica(Actor):
             return ctx.ignore("not a later view, or not from its primary")
         if self.group.views_max and m.view > self.group.views_max:
             return ctx.ignore("no views left")
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
+        # A new view with MACs is kept until acknowledgements confirm its authors, in place of any
+        # other. With signatures, a faulty replica must not displace a true one in that way.
+        if self.group.signed and not all(isinstance(vote.sealed, Signed) for vote in m.votes):
+            return ctx.ignore("not signed")
         # The new primary may be faulty. Unless each backup repeated its computation, r2 could start
         # view 1 without a batch that was committed in view 0, and reuse its sequence number.
         bodies = bodies_of(m.votes)
@@ -942,6 +999,7 @@ class Replica(Actor):
         ]
         self.pending = self.pending.drop(untimed)
         self.restart_timer(ctx)
+        self.forward_pending(ctx)
         self.vote_for_view_start(ctx)
         self.fetch(ctx)
         self.propose(ctx)
@@ -956,6 +1014,8 @@ class Replica(Actor):
     # so a replica that has missed that message relies on the reports of f + 1 others instead.
 
     def on_view_started(self, ctx: Context, src: NodeId, m: ViewStarted) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if src not in self.group.nodes or not self.group.served:
             return ctx.ignore("not a replica")
         if not self.may_join(m.view):
@@ -1066,6 +1126,8 @@ class Replica(Actor):
         return True
 
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if self.group.clock and m.sent_ms and src in self.group.nodes:
             age_ms = self.now_ms(ctx) - m.sent_ms
             self.delays = self.delays.observe(self.group.clock, src, age_ms, m.delay_ms)
@@ -1081,7 +1143,8 @@ class Replica(Actor):
             if missing in self.batches and self.may_send(src, self.resent_bytes(missing)):
                 ctx.send(src, MissingBatch(self.batches[missing], self.stamps.get(missing)))
         if m.view == self.view and not (m.waits or self.leaving):
-            for seq in range(max(m.executed, self.stable_seq) + 1, self.last + 1):
+            last = min(self.last, self.stable_seq + self.group.window)  # the end of the log
+            for seq in range(max(m.executed, self.stable_seq) + 1, last + 1):
                 if not self.may_resend(src, seq, m):
                     break
                 self.resend_votes(ctx, src, seq)
@@ -1122,9 +1185,9 @@ class Replica(Actor):
         accepted = self.accepted(seq)
         if accepted is None:
             return
-        if not self.leads:
+        if not (self.leads and self.implies_primary_vote(seq)):
             ctx.send(to, Prepare(self.view, seq, accepted))
-        elif seq > self.view_start.last:
+        else:
             batch = self.batches[accepted]
             ctx.send(to, PrePrepare(self.view, seq, accepted, batch, self.stamps.get(accepted)))
         if self.prepared.get(seq) == Vote(self.view, accepted):
@@ -1170,6 +1233,8 @@ class Replica(Actor):
             ctx.broadcast(askers, self.decision(seq))
 
     def on_decision(self, ctx: Context, src: NodeId, m: Decision) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
         if not self.state.seq < m.seq <= self.decisions.asked or m.seq in self.decisions.known:
@@ -1185,6 +1250,8 @@ class Replica(Actor):
     # Read-only operations save three message delays (see `reading`).
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        if not is_bounded(self.group, m):
+            return ctx.ignore(OVERSIZED)
         # While the host is restoring, `state.seq` is already that of the checkpoint, but the host
         # still has its old state. A read would pass the barrier and return stale data.
         if not self.group.reads or self.host.restoring:

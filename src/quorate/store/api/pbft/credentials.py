@@ -6,6 +6,7 @@ import base64
 import contextlib
 from collections.abc import Callable
 
+from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.clock import Clock
 from quorate.protocols.byzantine.pbft.messages import Group
@@ -35,6 +36,8 @@ CHECKPOINT_INTERVAL = 256
 """How many sequence numbers lie between two checkpoints."""
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
+REPLICAS_MAX = 64
+"""The maximum number of replicas. The largest view changes of all must fit into one frame."""
 REQUESTS_MAX = 1024
 """The maximum number of requests in one operation."""
 BATCH_CONTAINERS_MAX = OPERATIONS_MAX
@@ -53,7 +56,11 @@ digest of the store as its body."""
 
 
 def replica_group(members: Members) -> Group:
-    """The replicas, in the form that PBFT needs. Raises UsageError if there are too few."""
+    """The replicas, in the form that PBFT needs. Raises UsageError for too few or too many."""
+    if len(members.replicas) > REPLICAS_MAX:
+        raise UsageError(
+            f"PBFT allows at most {REPLICAS_MAX} replicas, got {len(members.replicas)}"
+        )
     return shipped_group(
         tuple(sorted(members.replicas)),
         agreed_clock(members),
