@@ -7,16 +7,21 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from campaigns.pbft_guards import without
 from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthenticated
 from quorate._util.progress import no_progress
 from quorate.admin.backup import save_store
+from quorate.admin.cluster_init import replicas_on, with_keys
 from quorate.admin.pbft_backup import copy_store
 from quorate.admin.restore import restore_new_cluster
 from quorate.admin.store_admin import admin_of
 from quorate.cli import run as quorate
-from quorate.errors import UsageError
+from quorate.errors import BadMessage, UsageError
+from quorate.kernel import Signed
+from quorate.protocols.byzantine.pbft.messages import Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime import run
 from quorate.server.auth import Principal
 from quorate.server.replica import Server
@@ -30,20 +35,22 @@ from quorate.store.api.messages import (
     SetUser,
 )
 from quorate.store.api.pbft import size_limits
+from quorate.store.api.pbft.credentials import client_name, node_credentials
 from quorate.store.api.store_ids import fencing_token
 from quorate.store.api.users import Role, User
-from quorate.store.config.files import load_config
+from quorate.store.config.files import Members, load_config
 from quorate.store.replication.pbft import state_chunks, state_tree
 from quorate.store.state.backup_file import read_backup
 from quorate.store.state.log_entry import new_origin
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
+from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.pbft.quorum_connection import PbftConnector
 from support.servers.ports import free_port
 from support.simulator import World, simulate
 from support.store.state.machines import write
 from support.system.liars.state import FORGED, LIARS
-from support.system.simulated_pbft import SimulatedCluster
+from support.system.simulated_pbft import NAMES, SimulatedCluster
 
 PATIENT_S = 300.0
 
@@ -79,6 +86,38 @@ def test_a_faulty_replica_gets_nothing_into_a_backup(liar: str, guard: str) -> N
     assert backed_up_values(liar) == {b"true"}
     with without(guard):
         assert FORGED in backed_up_values(liar)
+
+
+def test_a_backup_reconnects_after_an_outdated_configuration() -> None:
+    """A faulty replica can give the backup the configuration of epoch 1, when 2 is current."""
+
+    async def scenario(world: World) -> int:
+        cluster = SimulatedCluster(world, root_token=new_token())
+        outdated, where = cluster.members, cluster.connection()
+        async with AsyncClient(where, timeout=30) as client:
+            await client.put("key", "")
+        cluster.replace_key("n4")
+        world.host("n4").crash()
+        world.host("n4").restart()
+        await asyncio.sleep(5)
+        connector = PbftConnector(outdated, where.endpoints, ClusterPin(where))
+        _, tree = await copy_store(connector, 30, no_progress)
+        return state_tree.key_count(tree)
+
+    [finished] = simulate(scenario, seeds=1)
+    assert finished.result == 1
+
+
+def test_a_request_from_before_a_restore_cannot_be_replayed() -> None:
+    members = with_keys(Members(cluster="c", protocol="pbft", replicas=replicas_on(NAMES))).members
+    key = bytes(32)
+    name = client_name(key, members.cluster, "")
+    request = node_credentials(name, key, members)[1].sign(
+        Request(Signed(name, Operation(name, 1, b"")))
+    )
+    assert node_credentials("n1", key, members)[1].verify(request) == request
+    with pytest.raises(BadMessage):
+        node_credentials("n1", key, replace(members, generation=1))[1].verify(request)
 
 
 def hosts() -> list[str]:

@@ -24,8 +24,17 @@ from quorate.admin.cluster_init import replicas_on, with_keys
 from quorate.admin.store_admin import admin_of
 from quorate.admin.supervisor import Supervisor
 from quorate.cli import run as quorate
-from quorate.kernel import Authenticated
-from quorate.protocols.byzantine.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
+from quorate.kernel import Authenticated, Signed
+from quorate.protocols.byzantine.pbft.messages import (
+    Checkpoint,
+    Commit,
+    Decision,
+    PrePrepare,
+    Request,
+    Tick,
+    ViewChange,
+    ViewChangeBody,
+)
 from quorate.runtime.rejections import Rejection
 from quorate.server.replica import Server
 from quorate.store.api.auth_tokens import new_token
@@ -43,6 +52,7 @@ from support.servers.ports import free_port
 from support.simulator import World, run_seed
 from support.store.audit_events import AuditEvents
 from support.system.liars import operations
+from support.system.liars.forgery import rewrites
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 from support.waiting import HANG_S
 
@@ -68,6 +78,99 @@ async def announce_new_key(cluster: SimulatedCluster, node: str) -> pbft_rekey.R
     steps = pbft_rekey.Rekeying(node, cluster.members, cluster.connection().credentials)
     assert await steps.announce() == set()
     return steps
+
+
+@pytest.mark.parametrize(
+    ("checkpoints", "estimate"),
+    [
+        ([0, 0, 0, 5_120, 5_120], 5_120),  # the silent replica is the third that is ahead
+        ([0, 0, 0, 5_120, 5_120, 5_120], 5_120),
+        ([256, 256, 256, 256, 1 << 60, 1 << 60], 256),  # two claims may be invented
+    ],
+)
+def test_a_silent_replica_does_not_lower_the_recovery_point(
+    checkpoints: list[int], estimate: int
+) -> None:
+    """One of seven replicas is being recovered, and the other six are asked."""
+    members: Any = mock.Mock(replicas=range(7), faults_max=2)
+    assert pbft_rekey.recovery_point(checkpoints, members) == estimate + 2 * credentials.WINDOW
+
+
+@pytest.mark.usefixtures("small_window")
+@pytest.mark.parametrize("is_recovered", [True, False])
+def test_the_view_change_of_a_replaced_disk_counts_only_until_the_recovery(
+    is_recovered: bool,
+) -> None:
+    """n3 leaves view 0 alone, loses its disk, and votes in view 0 again. Then n1 becomes faulty.
+
+    n1 leaves n2 out of a write, and sends a view change that omits the write. With the view change
+    of n3's former disk, n2 would start view 1 without that write.
+    """
+
+    async def scenario(world: World) -> bool:
+        cluster = SimulatedCluster(world, root_token=new_token(), signed=True)
+        cluster.may_be_wrong = set(NAMES)
+
+        async def put(*values: str) -> None:
+            async with AsyncClient(cluster.connection(), timeout=60) as client:
+                for value in values:
+                    await client.put("invoice", value)
+
+        async def leave_view() -> None:
+            cluster.servers["n3"].node.submit("n3", Tick())
+
+        async def send(body: ViewChangeBody) -> None:
+            transport = cluster.servers["n1"].node.transport
+            for name in NAMES[1:]:
+                transport.send(name, "n1", name, ViewChange(Signed("n1", body)))
+            transport.flush()
+
+        def actor(name: str) -> Any:
+            return cluster.servers[name].node.actor
+
+        await put("open")
+        rewrites(cluster.servers["n3"], lambda _, m: None if type(m) is Request else m)
+        await world.host("n3").run(leave_view)  # nobody hears of its tick
+        await asyncio.sleep(3)
+        assert actor("n3").leaving
+        world.host("n3").crash()
+        world.host("n3").disk.empty()
+        world.host("n3").restart()
+        await asyncio.sleep(5)
+        if is_recovered:
+            steps = await announce_new_key(cluster, "n3")
+            world.host("n3").restart()
+            await steps.wait_until_back(60)
+            await steps.pass_recovery_point(120)
+        await put(*["open"] * 8)  # two checkpoints
+        await asyncio.sleep(1)
+        assert {actor(name).view for name in NAMES} == {0}
+
+        false = replace(actor("n1").view_change_body(), view=1)
+        hidden = [PrePrepare, Commit, Decision, Checkpoint]
+        rewrites(
+            cluster.servers["n1"], lambda to, m: None if to == "n2" and type(m) in hidden else m
+        )
+        for name in ("n3", "n4"):  # their messages to n2 are merely late
+            rewrites(cluster.servers[name], lambda to, m: None if to == "n2" and hidden else m)
+        await put("paid")
+        written = actor("n4").state.seq
+        await world.host("n1").run(send, false)
+        await asyncio.sleep(0.5)
+        is_omitted: bool = actor("n2").leads and actor("n2").view_start.last < written
+        if is_recovered:
+            hidden.clear()
+            for name in NAMES:
+                world.host(name).crash()
+                world.host(name).restart()
+            async with AsyncClient(cluster.connection(), timeout=60) as client:
+                await client.put("other", "")
+                item = await client.get("invoice")
+            assert item is not None
+            assert item.value == b"paid"
+        return is_omitted
+
+    assert result_of(scenario) != is_recovered
 
 
 @pytest.mark.usefixtures("small_window")

@@ -163,6 +163,21 @@ async def check_is_latest(members: Members, credentials: Credentials) -> None:
             )
 
 
+def recovery_point(checkpoints: list[int], members: Members) -> int:
+    """Return a sequence number beyond which the replica that is being recovered has no old votes.
+
+    `checkpoints` are the stable checkpoints that other replicas have reported.
+    """
+    # The f highest reports may be invented. A replica that has not reported counts among those: if
+    # it is ahead, and a faulty replica reports too little, the estimate would otherwise be the
+    # checkpoint of a replica that lags, and the recovery would end while old votes still counted.
+    silent = len(members.replicas) - 1 - len(checkpoints)
+    estimate = reached_by_a_correct_one(checkpoints, max(members.faults_max - silent, 0))
+    # A correct replica's checkpoint is at most one window ahead of this estimate, and that replica
+    # takes votes for one more.
+    return estimate + 2 * WINDOW
+
+
 class Rekeying:
     """The steps of a recovery, once `members` has the new key of `node`."""
 
@@ -206,9 +221,7 @@ class Rekeying:
                 others = [report for report in reports if report.node != self._node]
                 stable = reached_by_a_correct_one([other.snapshot for other in others], faults_max)
                 if point is None and len(others) > 2 * faults_max:
-                    # A correct replica's checkpoint is at most one window ahead of this
-                    # estimate, and it takes votes for one more.
-                    point = stable + 2 * WINDOW
+                    point = recovery_point([other.snapshot for other in others], self._members)
                 if point is not None and stable > point and (seq := self._checked(reports, point)):
                     return seq
                 await self._order_null_requests(inspector, deadline)

@@ -13,6 +13,7 @@ import pytest
 
 from quorate._util import terminal
 from quorate.admin import reconfigure
+from quorate.admin.cluster_init import replicas_on, with_keys
 from quorate.admin.local_cluster_configs import prepare
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
@@ -90,6 +91,26 @@ def test_a_voter_is_replaced_while_the_copies_of_a_byzantine_cluster_wait(
         "quorate.cli.service.members.reports_by_node", AsyncMock(return_value=reports)
     )
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
+
+
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_replacing_a_pbft_replica_names_the_recovery(
+    protocol: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    members = Members(cluster="c", replicas=replicas_on([*NAMES, "n4"]), insecure=True)
+    config = members.of("n1", "a secret of all replicas")
+    if protocol == "pbft":
+        config = with_keys(msgspec.structs.replace(members, protocol="pbft")).configs[0]
+    save_config(config, tmp_path / "n1.toml")
+    (tmp_path / "n1").mkdir()
+    (tmp_path / "n1/000000000001.wal").touch()
+    survivor = Report("n2", "c", "backup", "", "", 1, 1, 1, 1, 0, {})
+    monkeypatch.setattr("quorate.cli.service.members._check_replaceable", lambda *_: survivor)
+    assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
+    assert ("`quorate recover n1`" in capsys.readouterr().out) == (protocol == "pbft")
 
 
 def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
