@@ -246,6 +246,12 @@ def nightly_byzantine(session: Session) -> None:
 
 
 @part
+def nightly_extremes(session: Session) -> None:
+    """After changing a message of PBFT, or of its host. ARGS: the first seed, and the end."""
+    python(session, "-m", "campaigns.extremes", *sized(session, "0", "1000"))
+
+
+@part
 def nightly_live(session: Session) -> None:
     """After changing how replicas or workers recover. ARGS: seconds."""
     python(session, "-m", "campaigns.live_faults", *sized(session, "1800"), *SEED)
