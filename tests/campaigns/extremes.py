@@ -194,7 +194,7 @@ async def _work(world: World, cluster: SimulatedCluster, faulty: NodeId) -> None
                 await write(b"%d" % number)
 
         attacker = Attacker(world, cluster, faulty)
-        attacker.is_silent = world.draw.random() < 0.5
+        attacker.is_silent = world.draw.random() < 0.75
         if is_absent:
             absent.restart()
         world.host(faulty).run(attacker.insist)

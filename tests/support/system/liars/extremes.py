@@ -78,16 +78,18 @@ class Plausible:
 
 def extreme(message: Any, draw: random.Random, room: Callable[[Any], int]) -> Any:
     """Return a message with extreme values. `room` says how many more bytes a frame has for one."""
-    for _ in range(draw.choice((0, 1, 1, 2))):
+    changes = draw.choice((0, 0, 1, 1, 2))
+    for _ in range(changes):
         message = _change_numbers(message, draw)
-    sized = [it for it in _parts(message) if isinstance(it[1], bytes | str | tuple | list)]
-    if not sized or draw.random() < 0.5:
+    padded = draw.choice((bytes, bytes | str, tuple | list))
+    sized = [it for it in _parts(message) if isinstance(it[1], padded)]
+    if not sized or (changes and draw.random() < 0.75):
         return message
     path, part = draw.choice(sized)
     free = room(message) - SLACK_BYTES
     if isinstance(part, bytes | str):
         filler: Any = b"x" if isinstance(part, bytes) else "x"
-        return _with(message, path, part + filler * draw.choice((free, free, free // 100)))
+        return _with(message, path, part + filler * draw.choice((free, free, free, free // 100)))
     if len(set(map(type, part))) != 1:  # a pair, or a list without an example of its elements
         return message
     step = draw.randrange(2)  # copies of one element, or elements with ascending numbers
