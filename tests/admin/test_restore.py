@@ -214,6 +214,17 @@ def test_a_replica_loads_only_the_file_of_its_own_generation(tmp_path: Path) -> 
         asyncio.run(data_directory.prepare(configs[0]))
 
 
+def test_each_byzantine_replica_needs_the_id_of_the_restored_store(tmp_path: Path) -> None:
+    """Without the id, a replica would wait for the first one forever, and not say why."""
+    init_cluster(tmp_path, PBFT_HOSTS, name="orders", protocol="pbft")
+    ClusterRestore(tmp_path).write(StateMachine())
+    _, store = read_backup(tmp_path / "n1.restore")
+    config = read_config(tmp_path / "n4.toml")
+    assert config.first_id == store.initial_id > 0
+    with pytest.raises(UsageError, match="first_id"):
+        replace(config, first_id=0).validate()
+
+
 def test_a_byzantine_cluster_gets_new_keys_and_trusts_only_a_signed_generation(
     tmp_path: Path,
 ) -> None:

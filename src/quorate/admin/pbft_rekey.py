@@ -118,7 +118,12 @@ class OperatorFiles:
         with store.snapshot() as snapshot:
             digest = tree_of(*snapshot).digest.hex()
         configs = [
-            replace(self.config_of(node), secret=new_private_key(), first_state=digest)
+            replace(
+                self.config_of(node),
+                secret=new_private_key(),
+                first_state=digest,
+                first_id=store.initial_id,
+            )
             for node in members.replicas
         ]
         replicas = {

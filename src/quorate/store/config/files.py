@@ -291,6 +291,7 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
     directory: str
     accepted_secrets: tuple[str, ...] = ()
     first_state: str = ""
+    first_id: int = 0
     listen: Listen = Listen()
     tls: Tls | None = None
     auth: Auth | None = None
@@ -306,6 +307,10 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
             raise UsageError(f"node must be one of the replicas ({names}), got {self.node!r}")
         if not re.fullmatch("([0-9a-f]{64})?", self.first_state):
             raise UsageError("first_state must be the digest that `quorate restore` wrote")
+        if bool(self.first_state) != (self.first_id > 0):
+            raise UsageError(
+                "first_state and first_id must both be as `quorate restore` wrote them"
+            )
         if self.protocol == "pbft":
             _check_key("secret", self.secret)
             if self.auth is not None and not self.operator:

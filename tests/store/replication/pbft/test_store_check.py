@@ -90,13 +90,23 @@ def test_a_copy_promises_to_catch_up_only_if_it_can(
 
 
 @pytest.mark.parametrize(
-    ("generation", "first", "expected"),
-    [(1, FOUNDER, FOUNDER), (1, MEMBER, BLANK), (0, FOUNDER, BLANK)],
+    ("first_id", "first", "expected"),
+    [
+        (STORE_ID, FOUNDER, FOUNDER),
+        (STORE_ID, MEMBER, BLANK),
+        (0, FOUNDER, BLANK),
+        # A faulty first replica cannot choose any id of the history.
+        (0, StoreLabel(Stage.FOUNDER), BLANK),
+        (STORE_ID, StoreLabel(Stage.FOUNDER, StoreHistory(STORE_ID + 1, STORE_ID)), BLANK),
+        (STORE_ID, StoreLabel(Stage.FOUNDER, StoreHistory(STORE_ID, STORE_ID + 1)), BLANK),
+        (STORE_ID, StoreLabel(Stage.FOUNDER, StoreHistory(STORE_ID, STORE_ID, 5)), BLANK),
+    ],
 )
 def test_a_blank_replica_follows_the_first_only_during_a_restore(
-    tmp_path: Path, generation: int, first: StoreLabel, expected: StoreLabel
+    tmp_path: Path, first_id: int, first: StoreLabel, expected: StoreLabel
 ) -> None:
-    config = replace(config_of(*PEERS, directory=tmp_path), node="n2", generation=generation)
+    config = replace(config_of(*PEERS, directory=tmp_path), node="n2")
+    config = replace(config, generation=1 if first_id else 0, first_id=first_id)
     node: Any = LoneReplica().node
     node.transport.linked = {"n1"}
     check = StoreCheck(config, node, mock.Mock(), mock.Mock())
