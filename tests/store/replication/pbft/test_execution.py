@@ -28,6 +28,7 @@ from quorate.store.api.messages import (
     encode_body,
 )
 from quorate.store.api.pbft import size_limits
+from quorate.store.api.pbft.credentials import REQUESTS_MAX
 from quorate.store.replication.pbft import execution
 from quorate.store.replication.pbft.ticker import time_of_day_ms
 from quorate.store.state import sessions, work_limit
@@ -103,6 +104,13 @@ def test_a_transaction_that_is_nested_too_deeply_voids_its_operation(replica: Lo
         txn = Txn([], [txn])
     assert codes(replica.request(READ, replica.in_new_session(txn))) == [None, None]
     [error] = replica.request(READ, replica.in_new_session(Txn([], [], [txn])))
+    assert (error.kind, error.code) == (RequestKind.FRAME, Code.INVALID_ARGUMENT)
+
+
+def test_an_operation_with_too_many_requests_is_rejected_as_a_whole(replica: LoneReplica) -> None:
+    """A faulty replica can have an operation ordered that no correct one would have admitted."""
+    assert codes(replica.request(*[READ_NOTHING] * REQUESTS_MAX)) == [None] * REQUESTS_MAX
+    [error] = replica.request(*[READ_NOTHING] * (REQUESTS_MAX + 1))
     assert (error.kind, error.code) == (RequestKind.FRAME, Code.INVALID_ARGUMENT)
 
 

@@ -1,9 +1,9 @@
 """Decides which messages of clients reach the protocol, and estimates what they will cost.
 
 Every replica decodes an operation when it executes it, and cannot respond in the meantime. The size
-of operations is therefore limited. The limits are applied on arrival and not during execution, so
-that logs written without them still replay with the same results. Only a faulty replica can cause
-an operation that exceeds the limits to be ordered.
+of operations is therefore limited. The limits are applied on arrival, so only a faulty replica can
+cause an operation that exceeds them to be ordered. The executor checks the number of requests
+again, because each request adds a response to the result.
 """
 
 from __future__ import annotations
