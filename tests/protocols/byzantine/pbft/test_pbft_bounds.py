@@ -12,7 +12,7 @@ from protocols.byzantine.pbft.test_pbft_clock import CLOCK, NOW_MS, TimedCast, p
 from protocols.byzantine.pbft.test_pbft_clock import sealed as signed
 from protocols.byzantine.pbft.test_pbft_view_change import GENESIS, START, leaving
 from quorate.errors import UsageError
-from quorate.kernel import Authenticated, Ignore, Map, Message, Send, Signed, Timeout
+from quorate.kernel import Authenticated, Ignore, Map, Message, Receive, Send, Signed, Timeout
 from quorate.properties.replication import Performed
 from quorate.protocols.byzantine.pbft import bounds, new_view
 from quorate.protocols.byzantine.pbft.bounds import PROPOSALS_MAX, TEXT_LENGTH_MAX, is_bounded
@@ -268,3 +268,12 @@ def test_a_replica_can_tick_after_its_key_was_used_for_the_highest_timestamp() -
     for client, timestamp in (("r2", TIMESTAMP_MAX + 3), ("c1", TIMESTAMP_MAX + 1)):
         request = Request(Signed(client, Operation(client, timestamp, b"")))
         assert not sends(table.say(client, "r1", request))
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+def test_acknowledgements_count_only_where_view_changes_are_not_signed(is_signed: bool) -> None:
+    """Each acknowledgement that is recorded makes the next primary repeat its choice."""
+    replica = Replica("r2", group_of(4, is_signed, 2, 4, 0, True))
+    after, effects = replica.step(Receive("r4", ViewChangeAck(1, "r3", b"digest")))
+    assert bool(after.view_changes.acks) != is_signed
+    assert (Ignore("view changes are signed") in effects) == is_signed

@@ -913,6 +913,10 @@ class Replica(Actor):
     def on_view_change_ack(self, ctx: Context, src: NodeId, m: ViewChangeAck) -> None:
         if not is_bounded(self.group, m):
             return ctx.ignore(OVERSIZED)
+        # Signed view changes need no acknowledgement. A faulty replica could send thousands of
+        # small ones, for each of which the next primary would try again to choose its view's start.
+        if self.group.signed:
+            return ctx.ignore("view changes are signed")
         known = self.view_changes.acks.get((m.origin, src))
         if not {src, m.origin} <= {*self.group.nodes}:
             return ctx.ignore("not a replica")
