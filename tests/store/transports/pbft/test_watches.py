@@ -90,8 +90,9 @@ def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None
         overhead = len(frame(id, bytes(PUSH_BYTES))) - PUSH_BYTES
         data = frame(id, bytes(PUSH_BYTES - overhead + excess))
         client.on_message("r1", Push(subscription.feed, 0, data))
+        kept = unconfirmed_bytes(client)
         client.stop()
-        return unconfirmed_bytes(client)
+        return kept
 
     assert (asyncio.run(bytes_kept()) > 0) == is_read
 
@@ -246,3 +247,31 @@ def test_an_error_has_only_what_the_replicas_agree_on() -> None:
     delivered: list[Any] = []
     asyncio.run(reject())
     assert delivered == [messages.ErrorResponse(kinds.WATCH, 7, code)]
+
+
+def test_a_push_full_of_progress_does_not_block_the_event_loop() -> None:
+    """A client has 100 watches, so a feed's turn ends after 10 of the 500 frames. The change behind
+    those frames still arrives, once a second replica has confirmed it."""
+
+    async def iterations_until_delivery() -> int:
+        sent: dict[str, Any] = {}
+        delivered: list[Any] = []
+        group = group_of(4, False, 2, 4, 0, True)
+        client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, delivered.append)
+        for id in range(1, 101):
+            client.begin(messages.Watch(id=id, start=b"k", end=b"l", since=1))
+            client.on_response(messages.Changes(id, 1, False, [], True, 0))
+        event = b"k", (b"v", 2, 2, 1, 0), 2, None
+        change = messages.encode(messages.Changes(1, 2, False, [event], False, 0))
+        client.on_message("r1", Push(sent["r1"].feed, 0, change))
+        flood = 500 * messages.encode(messages.Progress(1, 0))
+        client.on_message("r4", Push(sent["r4"].feed, 0, flood))
+        client.on_message("r4", Push(sent["r4"].feed, len(flood), change))
+        iterations = 0
+        while not any(page.events for page in delivered) and iterations < 100:
+            await asyncio.sleep(0)
+            iterations += 1
+        client.stop()
+        return iterations
+
+    assert asyncio.run(iterations_until_delivery()) == 50

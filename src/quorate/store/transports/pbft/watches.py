@@ -39,6 +39,8 @@ CHECK_S = 1.0
 UNCONFIRMED_BYTES_MAX = 32 << 20
 """The maximum memory for one replica's unconfirmed events. Beyond it they are discarded, and the
 client resubscribes later. Otherwise a faulty replica could fill the memory with invented events."""
+TURN_UPDATES = 1_000
+"""After this many updates of watches by Progress frames, a feed lets the event loop run."""
 
 _Item = tuple[bytes, int, int, int, int] | None
 _Events = list[tuple[bytes, _Item, int, _Item]]
@@ -55,6 +57,9 @@ class _Feed:
         self.id = int.from_bytes(secrets.token_bytes(7))
         self.opened_at = asyncio.get_running_loop().time()
         self.unconfirmed_bytes = 0
+        self.updates = 0  # in the present turn
+        self._unread = bytearray()
+        self._frames: deque[bytes] = deque()
         self._tell = tell
         self._requests = 0
         self._offset = 0
@@ -77,19 +82,31 @@ class _Feed:
         A replica that is far ahead still gets one window per check. The others may be just as far
         ahead on other watches, and stopping all of them would be a deadlock.
         """
-        is_ahead = self.unconfirmed_bytes > UNCONFIRMED_BYTES_MAX // 4
+        is_ahead = self.held_bytes > UNCONFIRMED_BYTES_MAX // 4
         if self._offset - self._acknowledged > WINDOW_BYTES // 2 and not is_ahead:
             self.acknowledge()
 
-    def read(self, push: Push) -> list[Any]:
-        """Return the frames that a push completes. Raises BadMessage for a gap or invalid data."""
+    @property
+    def held_bytes(self) -> int:
+        """The approximate memory of the unconfirmed events, and of the unread data."""
+        return self.unconfirmed_bytes + len(self._unread)
+
+    def add(self, push: Push) -> None:
+        """Append a push to the stream. Raises BadMessage for a gap, or if the push is too large."""
         if push.offset != self._offset:
             raise BadMessage("watch message is out of sequence")
-        if len(push.data) > PUSH_BYTES:  # all its frames would be in memory at once
+        if len(push.data) > PUSH_BYTES:
             raise BadMessage("watch message exceeds the size limit")
         self._offset += len(push.data)
+        self._unread += push.data
+
+    def next_frame(self) -> Any:
+        """Return the next complete frame, or None. Raises BadMessage for invalid data."""
         try:
-            return [_decode(body) for body in self._reader.feed(push.data)]
+            while self._unread and not self._frames:
+                self._frames.extend(self._reader.feed(bytes(self._unread[:PUSH_BYTES])))
+                del self._unread[:PUSH_BYTES]
+            return _decode(self._frames.popleft()) if self._frames else None
         except DECODE_ERRORS as error:
             raise BadMessage("invalid frame in watch stream") from error
 
@@ -137,7 +154,8 @@ class QuorumWatches:
         return bool(self._ids)
 
     def stop(self) -> None:
-        """Send nothing more."""
+        """Send and deliver nothing more."""
+        self._feeds = {}
         if self._timer is not None:
             self._timer.cancel()
 
@@ -271,22 +289,44 @@ class QuorumWatches:
         try:
             if isinstance(message, FeedLost):
                 raise BadMessage("watch stream was closed")
-            for frame in feed.read(message):
-                self._on_frame(feed, frame)
+            feed.add(message)
+        except BadMessage:
+            self._discard(feed)
+        if feed.updates < TURN_UPDATES or self.is_flooding(feed):  # otherwise a turn is scheduled
+            self._take_turn(feed)
+
+    def _take_turn(self, feed: _Feed) -> None:
+        """Handle the frames of a feed, and continue later if they take long."""
+        # Each Progress frame updates all watches, and one push can hold thousands of those frames.
+        # If a client with many watches handled them without a pause, a faulty replica could block
+        # its event loop until its locks had expired.
+        try:
+            while self._feeds.get(feed.replica) is feed:
                 if self.is_flooding(feed):
                     raise BadMessage("too many unconfirmed watch events")
+                if feed.updates >= TURN_UPDATES:
+                    asyncio.get_running_loop().call_soon(self._resume, feed)
+                    break
+                if (frame := feed.next_frame()) is None:
+                    break
+                self._on_frame(feed, frame)
         except BadMessage:
             self._discard(feed)
         for other in self._feeds.values():
             other.ask_for_more()
         self._release_responses()
 
+    def _resume(self, feed: _Feed) -> None:
+        feed.updates = 0
+        self._take_turn(feed)
+
     def is_flooding(self, feed: _Feed) -> bool:
         """Whether a replica is too far ahead of the others, or invents events."""
-        return feed.unconfirmed_bytes > UNCONFIRMED_BYTES_MAX
+        return feed.held_bytes > UNCONFIRMED_BYTES_MAX
 
     def _on_frame(self, feed: _Feed, frame: Any) -> None:
         if type(frame) is messages.Progress:
+            feed.updates += len(self._quorums)
             for quorum in list(self._quorums.values()):
                 quorum.by_replica[feed.replica].advance(frame)
                 if quorum.is_behind(frame):
