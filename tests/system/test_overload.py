@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import random
+from collections import Counter
 from unittest import mock
 
 import pytest
 
 from campaigns.seeded_overload import start_pbft
 from campaigns.seeded_surges import Job, Store, crowd, surge
-from quorate import AsyncClient, Overloaded
+from quorate import AsyncClient, Overloaded, ServiceError
 from quorate._util.load_monitor import LoadMonitor
 from quorate.admin.backup import back_up_from_leader
 from quorate.admin.pbft_backup import back_up_pbft
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.backlog import Window
 from quorate.store.transports.kinds import find_target
+from support.recipes.simulated_stores import simulated_store
 from support.simulator import World, simulate, start_service
 from support.system.failover import Failure
 
@@ -72,6 +75,79 @@ async def test_a_surge_with_the_default_timeout_passes(world: World) -> None:
     assert (outcome.elections, outcome.locks_lost, outcome.rejected_with_effect) == (0, 0, 0)
     assert (outcome.late_errors, outcome.useful > 0.8 * outcome.capacity) == (0, True)
     assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["paxos", "postgres"])
+@pytest.mark.parametrize("job", [Job.PUTS, Job.GETS])
+@pytest.mark.parametrize(("size", "timeout_s"), [(10_000, 5), (10_000, 30), (100_000, 5)])
+@simulate(seeds=1)
+async def test_a_surge_on_a_narrow_link_costs_no_lock(
+    world: World, store: str, job: Job, size: int, timeout_s: float
+) -> None:
+    """For 40 s, a client offers twice as many calls as its link can carry. No replica is busy. The
+    excess must wait in the client, where it neither delays the renewals of the lock, nor gets an
+    unknown outcome. A rival on a fast link tests whether the lock has really been kept.
+
+    The link carries 25 values a second. On PostgreSQL, a written value also comes back, so at most
+    500 writes can succeed. With the backlog at the store, 700 large ones had an unknown outcome.
+    """
+
+    async def call() -> None:
+        try:
+            await (client.put("key", value) if job is Job.PUTS else client.get("key"))
+            outcomes["ok"] += 1
+        except ServiceError as error:
+            outcomes[type(error).__name__] += 1
+
+    async def contend() -> None:
+        async with AsyncClient(where, timeout=30) as rival, rival.lock("import"):
+            outcomes["rival"] += 1
+
+    value, outcomes = random.randbytes(size), Counter[str]()
+    rate = 25 if (store, job) == ("postgres", Job.PUTS) else 50
+    with simulated_store(world, store) as (where, _, hosts, database):
+        if database is not None:
+            where = where.partition("?")[0]  # the campaigns' short grace period would limit the ttl
+        for host in hosts:
+            world.link("scenario", host).delay(0.001, 0.002, bytes_per_s=25 * size)
+        async with AsyncClient(where, timeout=timeout_s) as client:
+            await client.put("key", value, timeout=30)
+            async with client.lock("import") as lock, asyncio.TaskGroup() as calls:
+                rival = world.host("rival").run(contend)
+                for _ in range(40 * rate):
+                    calls.create_task(call())
+                    await asyncio.sleep(1 / rate)
+                    assert lock.held
+                assert not outcomes["rival"]
+            await rival
+    assert (outcomes["ok"] > 300, outcomes["OutcomeUnknown"] < 60) == (True, True), outcomes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["one replica", "postgres"])
+@pytest.mark.parametrize(("writers", "size", "timeout_s"), [(300, 10, 8), (50, 10_000, 30)])
+@simulate(seeds=1)
+async def test_a_disk_that_stalls_fails_no_call(
+    world: World, store: str, writers: int, size: int, timeout_s: float
+) -> None:
+    """Flushes take 2.5 s, so each response is later than a narrow link may make it. If the window
+    shrank to its eight places, the writers would wait for 40 flushes or more."""
+
+    async def write() -> None:
+        await asyncio.sleep(random.random())
+        for _ in range(10):
+            await client.put("key", bytes(size))
+
+    with simulated_store(world, store) as (where, _, hosts, database):
+        async with AsyncClient(where, timeout=timeout_s) as client:
+            await client.put("key", "")
+            if database is None:
+                world.host(hosts[0]).disk.slow(2.4, 2.6)
+            else:
+                database.flush_s = 2.5
+            await asyncio.gather(*(write() for _ in range(writers)))
+            assert (await client.get("key")).version == 1 + 10 * writers
 
 
 @simulate(seeds=1)

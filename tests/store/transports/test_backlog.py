@@ -60,6 +60,82 @@ def test_a_call_is_rejected_only_during_an_overload(
     assert sender.window.has_no_chance(now + 0.5, TIMEOUT_S, now + TIMEOUT_S, now) == is_rejected
 
 
+def transfer(window: Window, size: int, began_at: float, took_s: float) -> int:
+    """Send 64 calls with a timeout of 30 s in one request. Returns the room afterwards."""
+    window.on_sent(1, 64, 30, began_at)
+    window.bandwidth.note_transfer(size, began_at + took_s)
+    window.on_response(1, began_at + took_s)
+    return window.room
+
+
+@pytest.mark.parametrize(
+    ("earlier_size", "size", "took_s", "room"),
+    [
+        pytest.param(0, 500_000, 2.1, 32, id="a narrow link"),
+        pytest.param(0, 500_000, 1.9, 64, id="a link that is just wide enough"),
+        pytest.param(0, 60_000, 9, 64, id="too few bytes to occupy a link"),
+        pytest.param(500_000, 500_000, 9, 64, id="the link has carried as much in no time"),
+        pytest.param(10_000, 500_000, 2.1, 32, id="the link has only let a short burst pass"),
+    ],
+)
+def test_a_generous_timeout_does_not_let_calls_occupy_the_link_for_over_2_s(
+    earlier_size: int, size: int, took_s: float, room: int
+) -> None:
+    """There is no notice. A response of 9 s that the link cannot explain is a slow flush."""
+    window = Window(4, 64)
+    transfer(window, earlier_size, 0, 0.001)
+    assert transfer(window, size, 1, took_s) == room
+
+
+def test_a_link_that_has_become_narrow_is_noticed_within_a_minute() -> None:
+    """The bandwidth of the first period of 30 s counts during the second, but not the third."""
+    window = Window(4, 64)
+    transfer(window, 500_000, 0, 0.001)
+    rooms = []
+    for began_at in 31, 65:
+        transfer(window, 0, began_at, 0.001)
+        rooms.append(transfer(window, 500_000, began_at + 1, 2.1))
+    assert rooms == [64, 32]
+
+
+def test_a_window_stays_as_it_is_if_growing_would_exceed_2_s_on_the_link() -> None:
+    """After a late response, 32 calls take 1.5 s, so 48 would take 2.25 s. The link is idle between
+    two requests, but the overload is not over, so the limit is not reset after 5 s either."""
+    window = Window(4, 64)
+    transfer(window, 50_000, 0, 0.5)
+    rooms = [transfer(window, 250_000, 1, 2.5)]
+    rooms += [transfer(window, 150_000, 4.2 + 1.5 * number, 1.5) for number in range(4)]
+    assert rooms == [32] * 5
+
+
+def test_responses_that_arrive_together_do_not_inflate_the_bandwidth() -> None:
+    """The link carries 100 kB/s. Two responses of 60 kB come after 1.2 s. If the second seemed to
+    have taken 0.5 s, the 230 kB of a later request would seem to need less than 2 s."""
+    window = Window(4, 64)
+    window.on_sent(1, 1, 30, 0)
+    window.bandwidth.note_transfer(60_000, 1.2), window.bandwidth.note_transfer(60_000, 1.201)
+    window.on_response(1, 1.201)
+    assert transfer(window, 230_000, 2, 2.3) == 32
+
+
+def test_a_write_that_has_expired_on_its_way_says_nothing_about_the_bandwidth() -> None:
+    """A fast response seems to be for 500 kB, but may be for a NoOp."""
+    window = Window(4, 64)
+    transfer(window, 500_000, 0, 0.001)
+    window.bandwidth.forget(0.001)
+    assert transfer(window, 500_000, 1, 2.1) == 32
+
+
+def test_exhausted_bytes_are_an_overload_but_make_no_response_late() -> None:
+    """Flushes take 1 s, which would be late after a notice. A call has 0.5 s left."""
+    window = Window(4, 64)
+    for id, (sent_at, now) in enumerate([(0, 0.01), (1, 2), (2, 3)]):
+        window.on_sent(id, 64, TIMEOUT_S, sent_at)
+        window.on_bytes_exhausted(sent_at)
+        window.on_response(id, now)
+    assert (window.room, window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3)) == (64, True)
+
+
 def test_a_short_timeout_allows_less_queueing() -> None:
     """An eighth of a timeout of 1 s is less than 0.2 s."""
     sender = Sender()

@@ -9,6 +9,7 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
+from quorate._util import clock
 from quorate.store.api import messages
 from quorate.store.api.errors import (
     Code,
@@ -519,3 +520,36 @@ async def test_a_watch_that_is_not_paced_gets_the_writes_of_others_until_it_ends
     setup.submit(messages.Unwatch(WATCH.id))
     setup.table.on_notification(EVERYONE, 2)
     assert await setup.requests() == []
+
+
+@pytest.mark.parametrize(
+    ("put_left_s", "expected"),
+    [
+        pytest.param(4, [[2, 1], [3], [4]], id="the put has time"),
+        pytest.param(1, [[2], [3, 1], [4]], id="the put is about to expire"),
+    ],
+)
+@simulate(seeds=1)
+async def test_a_renewal_goes_first_and_does_not_expire_with_another_write(
+    world: World, put_left_s: float, expected: list[list[int]]
+) -> None:
+    """Session 1 has a put. The others have renewals with 5 s left, of which one arrives during each
+    round. The put waits for the first of them at most."""
+
+    def submit(session: int, command: Any, left_s: float) -> None:
+        expires_ms = int(1000 * (clock.now() + left_s))
+        setup.submit(messages.Write(session, 1, 1, expires_ms, [messages.OpenSession(), command]))
+
+    def record(writes: list[messages.Write], **options: Any) -> Any:
+        entries.append([write.session for write in writes])
+        if len(entries) < 3:
+            submit(len(entries) + 2, messages.KeepAlive(1), 5)
+        return append_of(writes, **options)
+
+    setup, entries = Setup(can_listen=True), []
+    await setup.attach()
+    append_of, setup.follower.reader.append_of = setup.follower.reader.append_of, record
+    submit(1, PUT, put_left_s)
+    submit(2, messages.KeepAlive(1), 5)
+    await asyncio.sleep(0.5)
+    assert entries == expected

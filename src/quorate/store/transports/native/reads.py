@@ -208,13 +208,15 @@ class PendingReads:
         query = self._queries.get(response.id)
         if query is None:
             return
+        now = self._loop.time()
+        self._window.bandwidth.note_transfer(messages.encoded_size(response), now)
         for read, result in zip(query.reads[response.first :], response.results, strict=False):
             if isinstance(result, int):
                 read.fail(error_for(Code(result)))
             elif not read.future.done():
                 read.future.set_result(result)
         if response.first + len(response.results) >= len(query.reads):  # otherwise more follow
-            self._window.on_response(response.id, self._loop.time())
+            self._window.on_response(response.id, now)
             del self._queries[response.id]
             if self.unsent:
                 self.send(query.link)

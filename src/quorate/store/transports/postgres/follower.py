@@ -98,6 +98,22 @@ class _QueuedWrite(NamedTuple):
     write: messages.Write
     size: int
 
+    @property
+    def is_renewal(self) -> bool:
+        return any(type(command) is messages.KeepAlive for command in self.write.commands[-1:])
+
+    @property
+    def left_ms(self) -> float:
+        return (self.write.expires_ms or math.inf) - 1000 * clock.now()
+
+
+def _endangers_renewal(queued: list[_QueuedWrite]) -> bool:
+    """Check whether a write has less than half as much time left as a renewal beside it."""
+    renewals = [each.left_ms for each in queued if each.is_renewal and each.write.expires_ms]
+    return bool(renewals) and any(
+        2 * each.left_ms < max(renewals) for each in queued if not each.is_renewal
+    )
+
 
 class _Service:
     """The watches and reads of the admitted clients. It lasts until the next interruption."""
@@ -224,6 +240,7 @@ class LogFollower:
         self._joining: list[FollowerClient] = []
         self._service: _Service | None = None
         self._writes: deque[_QueuedWrite] = deque()
+        self._took_only_renewals = False
         self._own: dict[bytes, list[_QueuedWrite]] = {}  # the entries appended, but not yet read
         self._flush_at = math.inf  # when the releases among them are due for a round
         self._changed_keys: list[bytes] = []  # by the latest own entry
@@ -275,7 +292,11 @@ class LogFollower:
             case messages.Write():
                 if self.reader.access is StoreAccess.WATCH:
                     self.reader.access = StoreAccess.FULL
-                self._writes.append(_QueuedWrite(client, request, size))
+                queued = _QueuedWrite(client, request, size)
+                if queued.is_renewal:  # the other writes may need many rounds
+                    self._writes.appendleft(queued)
+                else:
+                    self._writes.append(queued)
                 if any(type(command) is not messages.KeepAlive for command in request.commands):
                     self._active_at = clock.now()
             case messages.Query():
@@ -511,6 +532,14 @@ class LogFollower:
         while self._writes and size < ENTRY_BYTES:
             taken.append(self._writes.popleft())
             size += taken[-1].size
+        # An entry expires with its earliest write. Behind a narrow link, a write that is about to
+        # time out does so on its way. A renewal would be rejected with that write, would be resent
+        # with it, and so on until the lock is lost. So the renewals go alone, but not twice in a
+        # row, or a stream of renewals would hold back all writes with a short timeout.
+        self._took_only_renewals = not self._took_only_renewals and _endangers_renewal(taken)
+        if self._took_only_renewals:
+            self._writes.extendleft(each for each in reversed(taken) if not each.is_renewal)
+            return [each for each in taken if each.is_renewal]
         return taken
 
     async def _append(
