@@ -29,6 +29,7 @@ from quorate.recipes.objects.commit.transactions import (
 from quorate.recipes.objects.object_copy import ObjectCopy
 from quorate.recipes.state_machines import log
 from quorate.recipes.state_machines.follower import MachineFollower
+from quorate.recipes.state_machines.head_reader import HeadReader
 from quorate.server.etcd import kv
 from support.recipes.simulated_stores import simulated_store
 from support.simulator import FaultKind, World, run_seed
@@ -99,6 +100,16 @@ def _skipped_while_paced(catch_up: Any) -> Any:
             await catch_up(copy)
 
     return patched_catch_up
+
+
+def _joining_a_request_in_flight(_read: Any) -> Any:
+    async def patched_read(reader: Any) -> Any:
+        request = vars(reader).get("in_flight")
+        if request is None or request.done():
+            request = reader.in_flight = asyncio.create_task(reader._log.read_head())
+        return await asyncio.shield(request)
+
+    return patched_read
 
 
 def _ignoring_ended_calls(confirm_reads: Any) -> Any:
@@ -185,6 +196,9 @@ CONTROLS = {
     ),
     "stale reads": Control(
         (ObjectCopy, "catch_up", _skipped_while_paced), "one replica", Subject.LIST
+    ),
+    "shared reads": Control(
+        (HeadReader, "read", _joining_a_request_in_flight), "one replica", Subject.LIST
     ),
     "retries": Control(
         (

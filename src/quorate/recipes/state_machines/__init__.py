@@ -15,6 +15,7 @@ machine an *object*.
 | `interface`, `machine` | what a user implements, and what the follower needs |
 | `follower` | applies the log to the machine, and compares digests |
 | `waiters` | the tasks that wait for the follower, and the clock of their deadlines |
+| `head_reader` | lets concurrent reads share their request for the head of the log |
 | `submissions` | what the log has shown about the entries that this process is appending |
 | `pacer` | decides whether the entries of other processes arrive at once, or in batches |
 | `lag` | notices a copy that cannot keep up with the log |
