@@ -149,3 +149,20 @@ async def test_conflicts_on_an_internal_field_cause_no_warning(site: Site) -> No
     site.patch(runner.logger, "warning", lambda *args: warnings.append(args))
     copy_of(await site.open())._warn_about_contention("$keys/00000001")
     assert not warnings
+
+
+@on_site
+async def test_closing_an_offline_object_does_not_wait_for_a_suspected_link(site: Site) -> None:
+    """The store has been silent for a minute, so the last call stays in the directory. Without a
+    suspicion, closing commits such a call first."""
+    for is_silent in False, True:
+        async with with_directory(site, site.new_client()) as bank:
+            await bank.call(Bank.deposit, "b", 1)
+            if is_silent:
+                site.world.host("n1").pause()
+                await asyncio.sleep(60)
+            began_at = site.world.now
+            await bank.call_tentative(Bank.deposit, "a", 1)
+        assert site.world.now - began_at < 1
+        site.world.host("n1").resume()
+        assert (await site.state())["balances"]["a"] == 1
