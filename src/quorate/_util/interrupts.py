@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import inspect
 import signal
+import sys
 import traceback
+import weakref
 from types import FrameType
 
 
@@ -35,6 +37,30 @@ def reraise_interrupt(error: BaseException) -> None:
         if to_raise is error and caught_in.f_globals.get("__name__", "").startswith("quorate."):
             to_raise = context
         error = context
+
+
+def is_interruption(frame: FrameType) -> bool:
+    """Check whether a running frame is a signal handler or a finalizer.
+
+    Python runs those in the middle of any code, so the frame below has not called them.
+    """
+    code = frame.f_code
+    if code.co_flags & inspect.CO_GENERATOR and _is_closing_generator():
+        return True
+    for argument in map(frame.f_locals.get, code.co_varnames[: code.co_argcount]):
+        if type(argument) is weakref.ref and argument() is None:  # as for `weakref.finalize`
+            return True
+        if getattr(getattr(type(argument), "__del__", None), "__code__", None) is code:
+            return True
+    return code.co_name == "__del__" or _is_signal_handler(frame)
+
+
+def _is_closing_generator() -> bool:
+    """Check whether GeneratorExit is being handled, as when a generator is garbage-collected."""
+    error = sys.exception()
+    while error is not None and not isinstance(error, GeneratorExit):
+        error = error.__context__
+    return error is not None
 
 
 def _is_signal_handler(frame: FrameType) -> bool:

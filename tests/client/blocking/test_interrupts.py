@@ -209,7 +209,7 @@ def test_an_interrupt_is_not_retried_after_a_concurrent_write(client: quorate.Cl
     def read(_bank: Bank) -> None:
         runs.append("read")
         if runs.count("read") == 1:
-            bank.call(Bank.deposit, "a", 1)
+            pool.submit(bank.call, Bank.deposit, "a", 1).result()
             interrupt()
 
     @client.atomic

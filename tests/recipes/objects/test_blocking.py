@@ -5,11 +5,12 @@ import decimal
 import functools
 import gc
 import inspect
+import signal
 import sys
 import threading
 import traceback
 import weakref
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -50,6 +51,11 @@ def bank(client: quorate.Client, request: pytest.FixtureRequest) -> Iterator[Any
         yield bank
 
 
+def transfer_in_another_thread(bank: Any) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(bank.call, TransferBank.transfer).result()
+
+
 def test_a_local_read_runs_in_the_calling_thread_and_raises_its_own_error(bank: Any) -> None:
     assert bank.read_local(lambda _bank: threading.get_ident()) == threading.get_ident()
     with pytest.raises(KeyError):
@@ -58,20 +64,94 @@ def test_a_local_read_runs_in_the_calling_thread_and_raises_its_own_error(bank: 
 
 @pytest.mark.parametrize("raises", [False, True])
 def test_a_local_read_that_a_commit_overlaps_runs_again(bank: Any, raises: bool) -> None:
-    totals = []
+    """Another thread commits a transfer between two lookups. The first run ends at the second
+    lookup, or with its own error, so no run sees books that do not balance."""
+    firsts, totals = [], []
 
     def total(state: Bank) -> int:
-        first = state.balance("a")
-        if not totals:
-            with ThreadPoolExecutor(1) as pool:
-                pool.submit(bank.call, TransferBank.transfer).result()
-        totals.append(first + state.balance("b"))
-        if raises and totals[-1]:
-            raise ValueError("the books do not balance")
+        firsts.append(state.balance("a"))
+        if len(firsts) == 1:
+            transfer_in_another_thread(bank)
+            if raises:
+                raise ValueError("the error of a run that is discarded")
+        totals.append(firsts[-1] + state.balance("b"))
         return totals[-1]
 
     assert bank.read_local(total) == 0
-    assert totals == [1, 0]
+    assert (firsts, totals) == ([-1, -2], [0])
+
+
+@pytest.mark.parametrize("read", ["read", "read_local"])
+def test_a_read_function_cannot_make_a_call_on_its_own_object(
+    client: quorate.Client, bank: Any, request: pytest.FixtureRequest, read: str
+) -> None:
+    """Each run would repeat the call. Neither a second handle nor a nested read hides that."""
+    same = client.replicated(request.node.name, TransferBank)
+    other = client.replicated(f"beside {request.node.name}", Bank)
+    other.call(Bank.deposit, "a", 1)
+    for call in (
+        lambda _: bank.call(TransferBank.transfer),
+        lambda _: bank.call_idempotent("key", TransferBank.transfer),
+        lambda _: bank.call_tentative(TransferBank.transfer),
+        lambda _: same.call(TransferBank.transfer),
+        lambda _: other.read_local(lambda _: bank.call(TransferBank.transfer)),
+        lambda _: [*(bank.call(TransferBank.transfer) for _ in range(1))],
+    ):
+        with pytest.raises(quorate.UsageError, match="after the read has returned"):
+            getattr(bank, read)(call)
+    assert bank.read(lambda state: state.transfers) == 1
+
+
+def test_a_read_function_can_read_and_can_call_another_object(
+    client: quorate.Client, bank: Any
+) -> None:
+    """Neither commits anything to the object that is being read, so the function runs once."""
+    with client.replicated("counted", Bank) as other:
+        assert bank.read(lambda _: other.call(Bank.deposit, "a", bank.read(Bank.balance, "b"))) == 1
+
+
+def by_signal(call: Callable[[], None]) -> None:
+    previous = signal.signal(signal.SIGINT, lambda *_: call())
+    try:
+        signal.raise_signal(signal.SIGINT)
+    finally:
+        signal.signal(signal.SIGINT, previous)
+
+
+def by_destructor(call: Callable[[], None]) -> None:
+    type("Session", (), {"__del__": lambda _self: call()})()
+
+
+def by_finalizer(call: Callable[[], None]) -> None:
+    weakref.finalize(threading.Event(), call)
+
+
+def by_abandoned_generator(call: Callable[[], None]) -> None:
+    def rows() -> Iterator[None]:
+        try:
+            yield
+        finally:
+            call()
+
+    next(rows())
+
+
+def by_greenlet(call: Callable[[], None]) -> None:
+    pytest.importorskip("greenlet").greenlet(call).switch()
+
+
+@pytest.mark.parametrize(
+    "run", [by_signal, by_destructor, by_finalizer, by_abandoned_generator, by_greenlet]
+)
+def test_code_that_only_happens_to_run_during_a_read_can_make_a_call(bank: Any, run: Any) -> None:
+    """Python may run each of these in the reading thread. Here, it does so in the first run."""
+
+    def count(state: TransferBank) -> int:
+        if state.transfers == 1:
+            run(lambda: bank.call(TransferBank.transfer))
+        return state.transfers
+
+    assert bank.read_local(count) == 2
 
 
 def test_a_local_read_does_not_begin_during_a_commit(
@@ -117,7 +197,7 @@ def test_a_read_that_runs_again_gets_fresh_arguments(bank: Any) -> None:
     def consume(state: Bank, numbers: Iterator[int], *, names: list[str]) -> None:
         seen.append((sum(numbers), names.pop()))
         if len(seen) == 1:
-            bank.call(TransferBank.transfer)
+            transfer_in_another_thread(bank)
 
     bank.read_local(consume, iter([1, 2]), names=["a", "b"])
     assert seen == [(3, "b"), (3, "b")]

@@ -6,6 +6,7 @@ Read `runner` first, and then `instance`.
 | --- | --- |
 | `instance` | a temporary instance of the class, and the changes made to it |
 | `thread_reads` | local reads in the program's own threads |
+| `overlap` | ends such a read if a commit overlaps with it |
 | `conditions` | decides when the condition of `wait_until` must be tested again |
 | `runner` | runs the user's commands and read functions |
 | `tracebacks` | shortens the tracebacks of the user's exceptions |

@@ -12,6 +12,7 @@ from typing import Any
 
 from quorate._util.interrupts import reraise_interrupt
 from quorate._util.threads import Event
+from quorate.recipes.objects.calls.overlap import OverlapGuard
 from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.fields.item_cache import ItemCache, ItemCaches
@@ -61,20 +62,25 @@ class ThreadReader:
             # A read of cached items is long, so the next commit would overlap it again.
             uses_clone = caches.is_used or attempt >= DIRECT_ATTEMPTS_MAX
             state = self._clone() if uses_clone else self._document
-            if state is None or (sequence := state.sequence) % 2:
+            if state is None or (guard := OverlapGuard(state)).sequence % 2:
                 time.sleep(COMMIT_POLL_S)
                 continue
             try:
-                outcome = CommandOutcome(self._runner.read(state, function, args, kwargs, caches))
+                result = self._runner.read(state, function, args, kwargs, caches, guard.check)
+                outcome = CommandOutcome(result)
             except WriteNeeded:
                 return None
             except Exception as error:
                 reraise_interrupt(error)  # a time limit must not be discarded with the attempt
                 outcome = CommandOutcome(error=error)
+            except BaseException as error:
+                if guard.has_raised(error):
+                    continue
+                raise
             # The event loop may commit a transaction while this thread reads, and the function
             # could then see a transfer's withdrawal without its deposit. Whatever the function
             # returns or raises counts only if no commit has overlapped with it.
-            if state.sequence == sequence:
+            if state.sequence == guard.sequence:
                 return outcome
         return None
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import abc
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from operator import is_not
 from typing import Any
@@ -32,6 +32,10 @@ FieldWrite = bytes | Table | ItemWrites
 _split_array = msgspec.json.Decoder(list[msgspec.Raw]).decode
 
 
+def no_overlap() -> None:
+    """Do nothing, because no commit can overlap with a function on the event loop."""
+
+
 @dataclass(slots=True)
 class Loading:
     """Everything that is needed to load the fields for one command or read function.
@@ -42,6 +46,7 @@ class Loading:
         decoder: Decodes them.
         caches: Their decoded items.
         is_read: Whether the function is a read, and not a command.
+        check_overlap: Ends the function if what was just loaded may belong to a later state.
     """
 
     source: Source
@@ -49,6 +54,7 @@ class Loading:
     decoder: ItemDecoder
     caches: ItemCaches
     is_read: bool
+    check_overlap: Callable[[], None] = no_overlap
 
 
 class LoadedField(abc.ABC):
