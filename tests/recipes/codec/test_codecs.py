@@ -615,3 +615,20 @@ def test_json_follows_a_dollar_sign_only_in_a_key_that_may_be_a_string() -> None
     assert codec.decode(codec.encode(value)) == value
     with pytest.raises(BadMessage, match="int"):
         Codec(dict[int, int], "prices").decode(b'{"$1":1}')
+
+
+@pytest.mark.parametrize(
+    ("base", "value", "can_be_named"),
+    [
+        (float, type("float64", (float,), {})(1), False),
+        (str, Colour.RED, True),
+        (dict[str, int], OrderedDict(a=1), True),
+    ],
+)
+def test_a_subclass_is_recommended_as_an_annotation_only_if_it_can_be_stored(
+    base: Any, value: object, can_be_named: bool
+) -> None:
+    """The first value stands for a float of numpy, which is rejected in an annotation too."""
+    with pytest.raises(InvalidType, match="so convert it") as raised:
+        Codec(base, "value").encode(value)
+    assert ("in the annotation" in str(raised.value)) == can_be_named

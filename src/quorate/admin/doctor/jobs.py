@@ -75,8 +75,8 @@ def _hanging(job: JobStatus, argument: str) -> Finding:
         f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and is blocking later "
         "runs",
         "restart that process, or let another one take over while it keeps running, with "
-        f"`quorate locks --break {argument}`. Give the job a time_limit, and its "
-        "blocking calls a timeout",
+        f"`quorate locks --break {argument}`. Give the job's blocking calls a timeout, because "
+        "time_limit can cancel only an `async def`",
     )
 
 

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import abc
-from collections import defaultdict
+import enum
+from collections import Counter, OrderedDict, defaultdict
 from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
+from datetime import datetime
 from typing import Any, NamedTuple
 
 import msgspec
@@ -20,6 +22,7 @@ to_json = msgspec.json.Encoder().encode
 from_json = msgspec.json.Decoder().decode
 
 _JSON_NAMES: dict[type, str] = {dict: "an object", list: "an array"}
+_STORABLE_SUBCLASSES = bool, datetime, Counter, OrderedDict
 
 
 class Mismatch(Exception):
@@ -187,15 +190,17 @@ class Converter(abc.ABC):
 
     def wrong_value(self, value: object) -> Mismatch:
         """Return the error for a value whose class is not admitted."""
+        from quorate.recipes.codec.record_classes import is_record  # which imports this module
+
         cls = type(value)
         remedy = "convert the value, or change the annotation"
         if cls is defaultdict:
             remedy = "annotate it as defaultdict[..., ...], or convert it with dict()"
         elif base := next((base for base in cls.__mro__ if base in self.classes), None):
-            remedy = (
-                f"it would come back as {base.__name__}, so convert it, or name {cls.__name__} "
-                "in the annotation"
-            )
+            remedy = f"it would come back as {base.__name__}, so convert it"
+            # Other subclasses, such as numpy's float64, are rejected in an annotation too.
+            if issubclass(cls, enum.Enum) or cls in _STORABLE_SUBCLASSES or is_record(cls):
+                remedy += f", or name {cls.__name__} in the annotation"
         return Mismatch(f"must be {self.expected}, got {cls.__name__}; {remedy}")
 
     def wrong_data(self, data: object) -> Mismatch:

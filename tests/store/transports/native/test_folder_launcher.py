@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import os
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -14,6 +16,7 @@ import pytest
 from quorate import Unavailable, UsageError
 from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient
+from quorate.store.api.folder_layout import REVISION_FILE
 from quorate.store.api.messages import Hello
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native import folder_launcher, folder_search
@@ -84,3 +87,43 @@ def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(
     assert not (tmp_path / "folder").exists()
     with pytest.raises(Unavailable):  # it does try addresses
         asyncio.run(AsyncClient("127.0.0.1:1", timeout=0.01).get("key"))
+
+
+@pytest.mark.skipif(not hasattr(os, "geteuid"), reason="Windows has no user ids")
+@pytest.mark.parametrize(
+    ("is_owner", "has_socket", "permitted", "is_denied"),
+    [
+        pytest.param(False, True, [], True, id="another user's server"),
+        pytest.param(False, False, [], True, id="another user's folder"),
+        pytest.param(False, True, ["socket"], False, id="root, with a server"),
+        pytest.param(False, False, ["folder"], False, id="root, without a server"),
+        pytest.param(True, False, [], False, id="the owner, on a read-only disk"),
+    ],
+)
+def test_a_user_who_is_denied_access_to_a_folder_is_told_at_once(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    is_owner: bool,
+    has_socket: bool,
+    permitted: list[str],
+    is_denied: bool,
+) -> None:
+    """The permissions are simulated, because the test may run as root."""
+    (folder := tmp_path / "folder").mkdir()
+    if has_socket:
+        (folder / "socket").touch()
+    monkeypatch.setattr(os, "geteuid", lambda: folder.stat().st_uid + (not is_owner))
+    monkeypatch.setattr(os, "access", lambda path, *_, **__: Path(path).name in permitted)
+
+    async def begin_search() -> None:
+        find_target(folder).connector()
+
+    denial = pytest.raises(UsageError, match=r"only the user who owns it.*quorate up")
+    with denial if is_denied else contextlib.nullcontext():
+        asyncio.run(begin_search())
+
+
+def test_a_folder_that_has_only_a_published_revision_is_new(tmp_path: Path) -> None:
+    """A server's own files must not make its folder look like a directory with other contents."""
+    (tmp_path / REVISION_FILE).touch()
+    assert find_target(tmp_path).exists(may_create=True)

@@ -21,6 +21,7 @@ FILES_OF_A_NEW_FOLDER = {
     DIRECTORY_LOCK_FILE,
     folder_layout.LOCK_FILE,
     folder_layout.LOG_FILE,
+    folder_layout.REVISION_FILE,
     folder_layout.SOCKET,
     folder_layout.HEALTH_SOCKET,
 }

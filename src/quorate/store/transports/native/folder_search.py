@@ -13,7 +13,11 @@ from quorate.store.config.addresses import Address
 from quorate.store.transports.failure_detector import PING_S
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import ReplicaConnection, connect
-from quorate.store.transports.native.folder_launcher import check_can_launch, replace_server
+from quorate.store.transports.native.folder_launcher import (
+    check_access,
+    check_can_launch,
+    replace_server,
+)
 from quorate.store.transports.native.leader_search import LeaderSearch
 from quorate.store.transports.native.replica_records import ReplicaRecord
 
@@ -29,6 +33,7 @@ class FolderSearch(LeaderSearch):
     def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
         self._folder = addresses[0][0]
         check_can_launch(self._folder)  # fail now, because no retry could succeed
+        check_access(self._folder)
         super().__init__(addresses, pin)
         self._replace_after = -math.inf
 
