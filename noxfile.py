@@ -612,6 +612,14 @@ def bench_clusters(session: Session) -> None:
 
 
 @part
+def bench_tasks(session: Session) -> None:
+    """After changing how concurrent calls or reads of an object share requests. Needs root."""
+    script(session, "cluster-peers")
+    benchmark = "-m", "benchmarks.clusters", "tasks", *session.posargs
+    record(session, "clusters-tasks", *DELAYED, *benchmark, program="bash")
+
+
+@part
 def bench_overload(session: Session) -> None:
     """After changing a client's backlog, or the order of handshakes. Needs root."""
     script(session, "cluster-peers")

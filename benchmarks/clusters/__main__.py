@@ -1,11 +1,12 @@
 """Runs the job of same_job.py on three replicas of Quorate, etcd, ZooKeeper, NATS and PostgreSQL.
 
-The part `rates` measures operations per second. The part `faults` kills or freezes the leader while
+The part `rates` measures operations per second with one blocking caller in each process, and the
+part `tasks` does so with many asyncio tasks. The part `faults` kills or freezes the leader while
 three processes write. The run is aborted if a system loses a change, or applies one twice although
 no call has failed. Under scripts/with-delay, every link has the delay of a network.
 
-To run both parts, with and without that delay: `make bench PART=clusters`. ARGS=--help lists the
-options.
+To run `rates` and `faults`, with and without that delay: `make bench PART=clusters`. To run `tasks`
+with the delay: `make bench PART=tasks`. ARGS=--help lists the options.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from benchmarks import scoreboards
-from benchmarks.clusters import clients, servers
+from benchmarks.clusters import async_clients, clients, servers, tasks
 from benchmarks.clusters.servers import REPLICAS, Cluster, retry
 from benchmarks.counters import Place
 from benchmarks.delay_proxy import loopback_round_trip_ms
@@ -39,7 +40,7 @@ from benchmarks.same_job import RECORDS, Round, describe_run, lookups, rate_of, 
 from benchmarks.scoreboards import Scoreboard, first_players
 
 PROCESSES = 1, 12
-ROUNDS = {"rates": 5, "faults": 10}
+ROUNDS = {"rates": 5, "tasks": 5, "faults": 10}
 JVM_WARM_UP_ROUNDS = 6
 WARM_UP_WRITES = 3
 """How often each process runs a mix before it is measured. The reads in between are enough
@@ -55,13 +56,15 @@ class Setup(NamedTuple):
     """The servers of a system, and its client.
 
     After one of the `slow_faults`, the system does nothing until a timeout of at least a second has
-    expired. The trials of such a fault may overlap.
+    expired. The trials of such a fault may overlap. With `connect_async`, asyncio tasks are
+    measured, and `connect` only creates and counts the points.
     """
 
     name: str
     serve: Callable[[Path], AbstractContextManager[Cluster]]
     connect: Callable[[Place], AbstractContextManager[Scoreboard]]
     slow_faults: tuple[str, ...] = ()
+    connect_async: tasks.Connect | None = None
 
 
 QUORATE = Setup("Quorate", servers.quorate, scoreboards.replicated)
@@ -75,6 +78,18 @@ SETUPS = {
         Setup("Django", servers.postgresql, scoreboards.django_model),
         Setup("state machine", servers.quorate, scoreboards.state_machine),
         Setup("one UPDATE", servers.postgresql, partial(scoreboards.sql, in_one_statement=True)),
+    ],
+    "tasks": [
+        QUORATE._replace(connect_async=async_clients.replicated),
+        Setup("etcd", servers.etcd, clients.etcd, connect_async=async_clients.etcd),
+        ZOOKEEPER._replace(connect_async=async_clients.zookeeper),
+        Setup("NATS", servers.nats, clients.nats_bucket, connect_async=async_clients.nats_bucket),
+        Setup(
+            "PostgreSQL",
+            servers.postgresql,
+            partial(scoreboards.sql, in_one_statement=True),
+            connect_async=async_clients.postgresql,
+        ),
     ],
     "faults": [
         QUORATE,
@@ -144,12 +159,22 @@ def run_mixes(
     return writes, rounds
 
 
-def measure_rates(setups: list[Setup], rounds: int, seconds: float) -> Iterator[Row]:
-    """Yield a row for each round, number of processes, system and mix."""
+def measure_rates(
+    setups: list[Setup], shapes: dict[str, tuple[int, int]], rounds: int, seconds: float
+) -> Iterator[Row]:
+    """Yield a row for each round, shape, system and mix.
 
-    def run(setup: Setup, processes: int) -> dict[str, float]:
+    `shapes` has the number of processes, and of the callers in each, by their label.
+    """
+
+    def run(setup: Setup, processes: int, callers: int) -> dict[str, float]:
         addresses = at_leader(clusters[setup]) * processes
-        reports = run_callers(setup, addresses, partial(run_mixes, seconds))
+        if setup.connect_async is None:
+            reports = run_callers(setup, addresses, partial(run_mixes, seconds))
+        else:
+            unconnected = setup._replace(connect=lambda it: contextlib.nullcontext(it.address))
+            work = partial(tasks.run_mixes, setup.connect_async, callers, seconds)
+            reports = run_callers(unconnected, addresses, work)
         counts, by_process = zip(*reports, strict=True)
         writes[setup] += sum(counts)
         return {mix: rate_of([each[mix] for each in by_process]) for mix in by_process[0]}
@@ -157,14 +182,13 @@ def measure_rates(setups: list[Setup], rounds: int, seconds: float) -> Iterator[
     with contextlib.ExitStack() as stack:
         clusters = {setup: stack.enter_context(filled_cluster(setup, RECORDS)) for setup in setups}
         writes = dict.fromkeys(setups, 0)
-        if ZOOKEEPER in setups:
-            for _ in range(JVM_WARM_UP_ROUNDS):
-                run(ZOOKEEPER, len(REPLICAS))
+        for setup, _ in product(setups, range(JVM_WARM_UP_ROUNDS)):
+            if setup.name == ZOOKEEPER.name:
+                run(setup, len(REPLICAS), min(callers for _, callers in shapes.values()))
 
-        for _, processes, setup in product(range(rounds), PROCESSES, setups):
-            for mix, rate in run(setup, processes).items():
-                load = f"{processes} × {mix}"
-                yield {"system": setup.name, "load": load, "per_s": round(rate, 1)}
+        for _, (label, shape), setup in product(range(rounds), shapes.items(), setups):
+            for mix, rate in run(setup, *shape).items():
+                yield {"system": setup.name, "load": f"{label} × {mix}", "per_s": round(rate, 1)}
 
         for setup, cluster in clusters.items():
             (awarded,) = run_callers(setup, at_leader(cluster), partial(awarded_points, RECORDS))
@@ -274,14 +298,19 @@ def main() -> None:
     setups = [setup for setup in SETUPS[options.part] if setup.name.startswith(options.system)]
     if options.tuned:
         setups = [setup for setup in setups if not setup.slow_faults]
-    output = describe_run("grpcio", "kazoo", "nats-py", "Django")
+    output = describe_run(
+        "grpcio", "kazoo", "nats-py", "asyncpg" if options.part == "tasks" else "Django"
+    )
     output |= {"round_trip_ms": round(loopback_round_trip_ms(), 2), "servers": servers.versions()}
     output |= {"systems": [setup.name for setup in setups], "rounds": rounds, "rows": []}
     scoreboards.preload()
 
-    if options.part == "rates":
+    if options.part != "faults":
+        shapes = {str(processes): (processes, 1) for processes in PROCESSES}
+        if options.part == "tasks":
+            shapes = {"{} × {}".format(*shape): shape for shape in tasks.SHAPES}
         output |= {"seconds": options.seconds, "jvm_warm_up_rounds": JVM_WARM_UP_ROUNDS}
-        rows = measure_rates(setups, rounds, options.seconds)
+        rows = measure_rates(setups, shapes, rounds, options.seconds)
     else:
         output |= {"records": len(REPLICAS), "silence_s": clients.SILENCE_S}
         rows = measure_faults(setups, rounds, options.overlap)

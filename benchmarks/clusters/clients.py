@@ -69,9 +69,15 @@ def _scoreboard(
     return Scoreboard(fill, award, search, total, Reads(points_of, search))
 
 
-def _with_another_point(record: bytes) -> bytes:
+def with_another_point(record: bytes) -> bytes:
+    """Return the record of a player who has got a point."""
     name, points = json.loads(record)
     return json.dumps([name, points + 1]).encode()
+
+
+def is_conflict(error: APIError) -> bool:
+    """Check whether NATS has rejected a write because of another, perhaps still unreplicated."""
+    return isinstance(error, KeyWrongLastSequenceError) or "wrong last sequence" in str(error)
 
 
 @contextlib.contextmanager
@@ -97,7 +103,7 @@ def etcd(place: Place, *, timeout_s: float = TIMEOUT_S) -> Iterator[Scoreboard]:
     def try_award(key: int) -> bool:
         old = get(key)
         unchanged = rpc.Compare(key=old.key, target=rpc.Compare.MOD, mod_revision=old.mod_revision)
-        write = put(key, _with_another_point(old.value))
+        write = put(key, with_another_point(old.value))
         return call("Txn", rpc.TxnRequest(compare=[unchanged], success=[write])).succeeded
 
     def count() -> int:
@@ -123,7 +129,7 @@ def zookeeper(place: Place, *, is_tuned: bool = False) -> Iterator[Scoreboard]:
     def try_award(key: int) -> bool:
         value, stat = client.get(f"/board/{key}")
         try:
-            client.set(f"/board/{key}", _with_another_point(value), stat.version)
+            client.set(f"/board/{key}", with_another_point(value), stat.version)
         except BadVersionError:
             return False
         return True
@@ -155,11 +161,9 @@ def nats_bucket(place: Place, *, is_tuned: bool = False) -> Iterator[Scoreboard]
     async def try_award(key: int) -> bool:
         old = await bucket.get(str(key))
         try:
-            await bucket.update(str(key), _with_another_point(old.value), old.revision)
-        except KeyWrongLastSequenceError:
-            return False
-        except APIError as error:  # a conflict with a write that is still being replicated
-            if "wrong last sequence" not in str(error):
+            await bucket.update(str(key), with_another_point(old.value), old.revision)
+        except APIError as error:
+            if not is_conflict(error):
                 raise
             return False
         return True
