@@ -28,7 +28,7 @@ NOTES = (
 
 
 class ClusterComparison:
-    """The results of both parts of benchmarks/clusters, in one setting of the network."""
+    """The parts `rates` and `faults` of benchmarks/clusters, in one setting of the network."""
 
     def __init__(self, rates: Result, faults: Result) -> None:
         self.rates, self.faults = rates, faults
@@ -104,6 +104,22 @@ class ClusterComparison:
         medians = {system: median(bar.values) for system, bar in self._per_s[load].items()}
         peers = set(self._systems) - {OURS}
         return [medians[OURS] / rate for system, rate in medians.items() if system in peers]
+
+
+def with_tasks(result: Result) -> Result:
+    """Add the tables of the rates and of the verdicts to a result of the part `tasks`."""
+    per_s = _panels(result, "load", "per_s", decimals=0)
+    peers = [system for system in result["systems"] if system != OURS]
+    rates, verdicts = [], []
+    for load, bars in per_s.items():
+        rates.append((load, *bars.values()))
+        ratios = (median(bars[OURS].values) / median(bars[peer].values) for peer in peers)
+        verdicts.append((load, *map(verdict, ratios)))
+    heading = "processes × tasks × operations"
+    return result | {
+        "rate_table": table((heading, *result["systems"]), rates),
+        "verdict_table": table((heading, *(f"against {peer}" for peer in peers)), verdicts),
+    }
 
 
 def _panels(result: Result, group: str, quantity: str, decimals: int) -> dict[str, Panel]:

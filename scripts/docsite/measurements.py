@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from docsite import RESULTS, object_jobs, overload
-from docsite.cluster_jobs import ClusterComparison
+from docsite.cluster_jobs import ClusterComparison, with_tasks
 from docsite.markup import block, printed, span, table
 from docsite.results import grouped, load_result, page_with_origins
 from quorate.protocols import find
@@ -1093,6 +1093,7 @@ def _objects() -> Parts:
         "network": object_jobs.over_network(load_result("objects-network")),
         "clusters": clusters(),
         "loopback": clusters(Network.LOOPBACK),
+        "tasks": with_tasks(load_result("clusters-tasks")),
         "tally": object_jobs.tally,
         "fixed": object_jobs.fixed_load(load_result("objects-fixed-load")),
         "methods": object_jobs.method_costs(load_result("objects-methods")),
