@@ -161,6 +161,7 @@ async def test_closing_an_offline_object_does_not_wait_for_a_suspected_link(site
             if is_silent:
                 site.world.host("n1").pause()
                 await asyncio.sleep(60)
+                site.intercept_once(snapshotter.Snapshotter, "trim", delayed(5))  # as if due
             began_at = site.world.now
             await bank.call_tentative(Bank.deposit, "a", 1)
         assert site.world.now - began_at < 1

@@ -63,19 +63,61 @@ def test_a_run_ends_when_it_next_loads_data(load: Any) -> None:
     assert (reader.read(function), ends) == (1, ["x"])
 
 
-def test_a_scan_of_cached_items_ends_before_it_gets_the_new_ones() -> None:
-    """A scan loads its first 6 of 200 items one by one, and then the rest at once."""
+@pytest.mark.parametrize("last", [2, 5])
+def test_a_scan_of_cached_items_ends_although_it_decodes_nothing(last: int) -> None:
+    """A scan loads its first 6 of 200 items one by one, and then the rest at once. The commit
+    changes no item, but another thread may have cached the items of the later state."""
 
     def function(board: Any) -> None:
-        for number, task in enumerate(board.tasks.values()):
-            seen.add((board.motto, task.points - number))
-            if number == 5:
-                reader.commit()
+        for number, _ in enumerate(board.tasks.values()):
+            if not board.motto:
+                seen.append(number)
+                if number == last:
+                    reader.process.call(lambda board: setattr(board, "motto", "x"))
 
-    reader, seen = Reader(), set()
+    reader, seen = Reader(), []
     reader.read(count_notes)
     reader.read(function)
-    assert seen == {("", 0), ("x", 1)}
+    assert seen[-1] == last
+
+
+def test_a_scan_ends_if_a_commit_arrives_while_its_cache_is_updated() -> None:
+    """The commit deletes a task, so nothing is decoded. The scan would get the shorter list."""
+
+    def delete_last(board: Any) -> None:
+        del board.tasks[LAST]
+        board.motto = "x"
+
+    def commit_and_ask(name: str) -> int | None:
+        del document.cacheable_version
+        reader.process.call(delete_last)
+        return document.cacheable_version(name)
+
+    def function(board: Any) -> None:
+        seen.append((board.motto, sum(1 for _ in board.tasks.values())))
+
+    reader, seen = Reader(), []
+    reader.read(count_notes)
+    document = reader.process.document
+    document.cacheable_version = commit_and_ask
+    reader.read(function)
+    assert seen == [("x", COUNT - 1)]
+
+
+def test_a_loop_does_not_see_that_a_later_commit_has_emptied_its_mapping() -> None:
+    """An empty mapping has no item, at whose loading the run could end."""
+
+    def empty(board: Any) -> None:
+        board.tasks, board.motto = {}, "x"
+
+    def function(board: Any) -> None:
+        if not board.motto:
+            reader.process.call(empty)
+        seen.append((board.motto, next(iter(board.tasks), None)))
+
+    reader, seen = Reader(), []
+    reader.read(function)
+    assert seen == [("x", None)]
 
 
 def test_a_run_does_not_begin_with_the_fields_of_two_states() -> None:

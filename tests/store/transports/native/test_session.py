@@ -852,3 +852,28 @@ async def test_a_large_value_takes_the_room_of_many_small_ones() -> None:
     session.on_written(Written(session.id, 3, [DONE]), 1.0)
     ask(session, value, A)
     assert [frame.commands for frame in session.new_frames(1.0, 0)] == [[value]]
+
+
+@pytest.mark.parametrize(("size", "is_rejected"), [(300_000, True), (10, False)])
+def test_a_client_whose_bytes_are_used_up_rejects_calls_without_a_chance(
+    size: int, is_rejected: bool
+) -> None:
+    """Each round trip takes 1 s, so no response is late. Every 0.25 s, three calls with a timeout
+    of 5 s begin. With large values, the bytes in flight allow only about seven calls a second."""
+
+    async def run() -> set[type]:
+        session, loop = ClientSession(0), asyncio.get_running_loop()
+        calls: list[asyncio.Future[Any]] = []
+        frames: list[tuple[float, messages.Write]] = []
+        for now in (step / 4 for step in range(60)):
+            while frames and frames[0][0] + 1 <= now:
+                _, frame = frames.pop(0)
+                results: list[Any] = [WriteResult(True)] * len(frame.commands)
+                session.on_written(messages.Written(session.id, frame.first, results), now)
+            for _ in range(3):
+                calls.append(loop.create_future())
+                session.submit(messages.Put(b"key", bytes(size)), calls[-1], now + 5, timeout_s=5)
+            frames += [(now, frame) for frame in session.new_frames(now, 0)]
+        return {type(call.exception()) for call in calls if call.done()}
+
+    assert (Overloaded in asyncio.run(run())) == is_rejected
