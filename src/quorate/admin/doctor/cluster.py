@@ -59,7 +59,8 @@ def diagnose(
             FindingCode.UNREACHABLE,
             f"no replica responds: {'; '.join(reasons)}",
             "start the cluster with `quorate up`, or with `quorate serve` or the program that "
-            "embeds a replica on each host; or correct --endpoints",
+            "embeds a replica on each host, which behind NAT needs QUORATE_NODE; or correct "
+            "--endpoints",
         )
         return
     leader = next((report for report in reports if report.leads), None)
