@@ -622,6 +622,7 @@ def test_json_follows_a_dollar_sign_only_in_a_key_that_may_be_a_string() -> None
     [
         (float, type("float64", (float,), {})(1), False),
         (str, Colour.RED, True),
+        (Tree, Oak(), True),
         (dict[str, int], OrderedDict(a=1), True),
     ],
 )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import abc
 import enum
+import sys
 from collections import Counter, OrderedDict, defaultdict
 from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
@@ -190,8 +191,6 @@ class Converter(abc.ABC):
 
     def wrong_value(self, value: object) -> Mismatch:
         """Return the error for a value whose class is not admitted."""
-        from quorate.recipes.codec.record_classes import is_record  # which imports this module
-
         cls = type(value)
         remedy = "convert the value, or change the annotation"
         if cls is defaultdict:
@@ -199,7 +198,8 @@ class Converter(abc.ABC):
         elif base := next((base for base in cls.__mro__ if base in self.classes), None):
             remedy = f"it would come back as {base.__name__}, so convert it"
             # Other subclasses, such as numpy's float64, are rejected in an annotation too.
-            if issubclass(cls, enum.Enum) or cls in _STORABLE_SUBCLASSES or is_record(cls):
+            is_record = hasattr(cls, "_fields") or base.__module__ not in sys.stdlib_module_names
+            if is_record or issubclass(cls, enum.Enum) or cls in _STORABLE_SUBCLASSES:
                 remedy += f", or name {cls.__name__} in the annotation"
         return Mismatch(f"must be {self.expected}, got {cls.__name__}; {remedy}")
 
