@@ -181,11 +181,17 @@ class Control(NamedTuple):
     patch: Patch
     store: str
     subject: Subject
+    think_s: float = THINK_S
+
+    def run(self, seed: int) -> Any:
+        """Run this control's scenario with the guard, unless the caller has removed it."""
+        options = {"store": self.store, "subject": self.subject, "think_s": self.think_s}
+        return run_seed(partial(scenario, **options), seed)
 
     def fails(self, seed: int) -> bool:
         """Check whether the oracle rejects this seed without the guard."""
         with patched(self.patch):
-            run = run_seed(partial(scenario, store=self.store, subject=self.subject), seed)
+            run = self.run(seed)
         return isinstance(run.error, Violated)
 
 
@@ -197,8 +203,9 @@ CONTROLS = {
     "stale reads": Control(
         (ObjectCopy, "catch_up", _skipped_while_paced), "one replica", Subject.LIST
     ),
+    # A whole call and the start of a read must fit into the time of one response on its way.
     "shared reads": Control(
-        (HeadReader, "read", _joining_a_request_in_flight), "one replica", Subject.LIST
+        (HeadReader, "read", _joining_a_request_in_flight), "one replica", Subject.MACHINE, 0.01
     ),
     "retries": Control(
         (
@@ -226,7 +233,9 @@ CONTROLS = {
 }
 
 
-async def scenario(world: World, store: str = "", subject: Subject | None = None) -> int:
+async def scenario(
+    world: World, store: str = "", subject: Subject | None = None, think_s: float = THINK_S
+) -> int:
     """Run the programs under faults, and judge their history. Returns how many calls returned."""
     store = store or STORES[world.seed % len(STORES)]
     subject = subject or list(Subject)[world.seed % len(Subject)]
@@ -267,7 +276,7 @@ async def scenario(world: World, store: str = "", subject: Subject | None = None
                 directory=lambda host=host: host.directory / "calls",
                 now=now,
                 record=records.append,
-                think_s=THINK_S,
+                think_s=think_s,
                 should_stop=lambda: world.now > end_s,
                 queue_timeout_share=QUEUE_TIMEOUT_SHARE,
             )

@@ -24,5 +24,4 @@ def test_the_history_is_linearizable_under_faults(store: str, subject: Subject) 
 def test_the_oracle_rejects_a_run_without_a_guard(name: str) -> None:
     control = CONTROLS[name]
     seed = next(filter(control.fails, range(200)))
-    with_guard = partial(scenario, store=control.store, subject=control.subject)
-    assert run_seed(with_guard, seed).error is None
+    assert control.run(seed).error is None
