@@ -120,6 +120,27 @@ def test_a_loop_does_not_see_that_a_later_commit_has_emptied_its_mapping() -> No
     assert seen == [("x", None)]
 
 
+def test_the_variables_of_an_ended_run_are_released_before_the_next_run() -> None:
+    """A suspended generator may hold a lock, for which the next run would wait forever."""
+
+    def locked_keys() -> Any:
+        events.append("acquire")
+        try:
+            yield LAST
+        finally:
+            events.append("release")
+
+    def function(board: Any) -> None:
+        keys = locked_keys()
+        for key in keys:
+            reader.commit()
+            board.tasks[key]
+
+    reader, events = Reader(), []
+    reader.read(function)
+    assert events == ["acquire", "release"] * 2
+
+
 def test_a_run_does_not_begin_with_the_fields_of_two_states() -> None:
     """The commit comes after the tasks have been loaded, and before the motto."""
 

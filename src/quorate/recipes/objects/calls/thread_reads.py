@@ -7,6 +7,7 @@ leases, neither waits for a reading thread, nor does that thread's work.
 from __future__ import annotations
 
 import time
+import traceback
 from collections.abc import Callable
 from typing import Any
 
@@ -75,6 +76,9 @@ class ThreadReader:
                 outcome = CommandOutcome(error=error)
             except BaseException as error:
                 if guard.has_raised(error):
+                    # The guard refers to the exception, and the traceback to the run's variables. A
+                    # generator among those may hold a lock for which the next run would wait.
+                    traceback.clear_frames(error.__traceback__)
                     continue
                 raise
             # The event loop may commit a transaction while this thread reads, and the function
