@@ -150,6 +150,30 @@ async def test_a_disk_that_stalls_fails_no_call(
             assert (await client.get("key")).version == 1 + 10 * writers
 
 
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_slow_disk_of_postgresql_is_not_taken_for_a_narrow_link(world: World) -> None:
+    """Sixty writers have 240 kB in flight, which fit into one entry, and each flush takes 2.2 s. A
+    write waits for at most three flushes, because only four frames are in flight. In a smaller
+    window, it would wait for more."""
+
+    async def write() -> None:
+        await asyncio.sleep(2 * random.random())
+        for _ in range(10):
+            began_at = world.now
+            await client.put("key", bytes(4000))
+            latencies_s.append(world.now - began_at)
+
+    latencies_s: list[float] = []
+    with simulated_store(world, "postgres") as (where, _, _, database):
+        assert database is not None
+        async with AsyncClient(where, timeout=15) as client:
+            await client.put("key", "")
+            database.flush_s = 2.2
+            await asyncio.gather(*(write() for _ in range(60)))
+    assert max(latencies_s) < 3.5 * 2.2
+
+
 @simulate(seeds=1)
 async def test_a_slow_link_without_a_backlog_rejects_no_call(world: World) -> None:
     """Twenty calls a second take a round trip of 0.4 s each. Their timeout of 0.5 s leaves them no

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.store.transports.backlog import FRAMES_MAX, MEMORY_S, Latency, Window
+from quorate.store.transports.backlog import FRAMES_MAX, MEMORY_S, FlushNotice, Latency, Window
 
 TIMEOUT_S = 8.0
 """With this timeout, a busy store is late if it takes 0.25 s longer than the fastest."""
@@ -85,6 +85,19 @@ def test_a_generous_timeout_does_not_let_calls_occupy_the_link_for_over_2_s(
     window = Window(4, 64)
     transfer(window, earlier_size, 0, 0.001)
     assert transfer(window, size, 1, took_s) == room
+
+
+@pytest.mark.parametrize(("flush_s", "room"), [(0.2, 32), (2.0, 64)])
+def test_the_time_of_a_reported_flush_was_not_spent_on_the_link(flush_s: float, room: int) -> None:
+    """500 kB take 2.5 s. An earlier flush of 9 s explains nothing of that."""
+    window = Window(4, 64)
+    transfer(window, 0, 0, 0.001)
+    window.on_flush(FlushNotice(9))
+    window.on_sent(1, 64, 30, 1)
+    window.on_flush(FlushNotice(flush_s))
+    window.bandwidth.note_transfer(500_000, 3.5)
+    window.on_response(1, 3.5)
+    assert window.room == room
 
 
 def test_a_link_that_has_become_narrow_is_noticed_within_a_minute() -> None:

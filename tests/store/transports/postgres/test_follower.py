@@ -525,31 +525,32 @@ async def test_a_watch_that_is_not_paced_gets_the_writes_of_others_until_it_ends
 @pytest.mark.parametrize(
     ("put_left_s", "expected"),
     [
-        pytest.param(4, [[2, 1], [3], [4]], id="the put has time"),
-        pytest.param(1, [[2], [3, 1], [4]], id="the put is about to expire"),
+        pytest.param(4, [[2, 1], [4, 3], [6, 5]], id="the first put has time"),
+        pytest.param(-1, [[2, 1], [4], [6, 3, 5]], id="the first put has expired"),
     ],
 )
 @simulate(seeds=1)
-async def test_a_renewal_goes_first_and_does_not_expire_with_another_write(
+async def test_a_renewal_goes_first_and_goes_alone_after_one_has_expired_with_another_write(
     world: World, put_left_s: float, expected: list[list[int]]
 ) -> None:
-    """Session 1 has a put. The others have renewals with 5 s left, of which one arrives during each
-    round. The put waits for the first of them at most."""
+    """A put of an odd session and a renewal of an even one arrive for each of three rounds. A round
+    of its own costs a flush, so only the renewal that follows a rejected entry gets one."""
 
-    def submit(session: int, command: Any, left_s: float) -> None:
-        expires_ms = int(1000 * (clock.now() + left_s))
-        setup.submit(messages.Write(session, 1, 1, expires_ms, [messages.OpenSession(), command]))
+    def submit(put_left_s: float) -> None:
+        for command, left_s in (PUT, put_left_s), (messages.KeepAlive(1), 5):
+            commands = [messages.OpenSession(), command]
+            expires_ms = int(1000 * (clock.now() + left_s))
+            setup.submit(messages.Write(next(sessions), 1, 1, expires_ms, commands))
 
     def record(writes: list[messages.Write], **options: Any) -> Any:
         entries.append([write.session for write in writes])
         if len(entries) < 3:
-            submit(len(entries) + 2, messages.KeepAlive(1), 5)
+            submit(4)
         return append_of(writes, **options)
 
-    setup, entries = Setup(can_listen=True), []
+    setup, entries, sessions = Setup(can_listen=True), [], iter(range(1, 7))
     await setup.attach()
     append_of, setup.follower.reader.append_of = setup.follower.reader.append_of, record
-    submit(1, PUT, put_left_s)
-    submit(2, messages.KeepAlive(1), 5)
+    submit(put_left_s)
     await asyncio.sleep(0.5)
     assert entries == expected

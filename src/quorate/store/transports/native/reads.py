@@ -20,7 +20,7 @@ import msgspec
 
 from quorate.store.api import messages
 from quorate.store.api.errors import Code, Overloaded, ServiceError, Unavailable, error_for
-from quorate.store.transports.backlog import RESEND_BACKOFF, Window, no_chance_error
+from quorate.store.transports.backlog import RESEND_BACKOFF, FlushNotice, Window, no_chance_error
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.followers import Follower, Followers
 from quorate.store.transports.start_wait import StartWait
@@ -153,6 +153,10 @@ class PendingReads:
     def on_busy(self, now: float) -> None:
         """Record that the store has said that it is busy."""
         self._window.on_busy(now)
+
+    def on_flush(self, notice: FlushNotice) -> None:
+        """Record that the store has waited for its disk."""
+        self._window.on_flush(notice)
 
     def on_response(self, response: messages.ReadResponse) -> None:
         """Deliver a response that the leader has confirmed."""

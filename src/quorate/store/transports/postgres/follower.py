@@ -37,6 +37,7 @@ from quorate.store.replication.read_responder import ReadResponder
 from quorate.store.replication.requester import Requester
 from quorate.store.replication.watchers import Watchers
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.backlog import FlushNotice
 from quorate.store.transports.native.session import FRAME_TTL_S
 from quorate.store.transports.postgres import notifications, snapshots
 from quorate.store.transports.postgres.log_reader import LogReader, Outcomes
@@ -55,6 +56,8 @@ log = logging.getLogger("quorate")
 
 ENTRY_BYTES = 1 << 18
 """The size at which an entry takes no more writes."""
+SLOW_FLUSH_MS = 100
+"""Clients are told of a flush that takes this long, so that they do not blame their link."""
 RETRY_S = 0.05
 RETRY_MAX_S = 0.5
 RELEASE_DELAY_S = 0.1
@@ -101,18 +104,6 @@ class _QueuedWrite(NamedTuple):
     @property
     def is_renewal(self) -> bool:
         return any(type(command) is messages.KeepAlive for command in self.write.commands[-1:])
-
-    @property
-    def left_ms(self) -> float:
-        return (self.write.expires_ms or math.inf) - 1000 * clock.now()
-
-
-def _endangers_renewal(queued: list[_QueuedWrite]) -> bool:
-    """Check whether a write has less than half as much time left as a renewal beside it."""
-    renewals = [each.left_ms for each in queued if each.is_renewal and each.write.expires_ms]
-    return bool(renewals) and any(
-        2 * each.left_ms < max(renewals) for each in queued if not each.is_renewal
-    )
 
 
 class _Service:
@@ -240,7 +231,7 @@ class LogFollower:
         self._joining: list[FollowerClient] = []
         self._service: _Service | None = None
         self._writes: deque[_QueuedWrite] = deque()
-        self._took_only_renewals = False
+        self._has_lost_renewal = False  # the latest entry with a renewal was not appended
         self._own: dict[bytes, list[_QueuedWrite]] = {}  # the entries appended, but not yet read
         self._flush_at = math.inf  # when the releases among them are due for a round
         self._changed_keys: list[bytes] = []  # by the latest own entry
@@ -534,12 +525,12 @@ class LogFollower:
             size += taken[-1].size
         # An entry expires with its earliest write. Behind a narrow link, a write that is about to
         # time out does so on its way. A renewal would be rejected with that write, would be resent
-        # with it, and so on until the lock is lost. So the renewals go alone, but not twice in a
-        # row, or a stream of renewals would hold back all writes with a short timeout.
-        self._took_only_renewals = not self._took_only_renewals and _endangers_renewal(taken)
-        if self._took_only_renewals:
+        # with it, and so on until the lock is lost. So after one such rejection, renewals go alone.
+        renewals = [each for each in taken if each.is_renewal] if self._has_lost_renewal else ()
+        if renewals:
             self._writes.extendleft(each for each in reversed(taken) if not each.is_renewal)
-            return [each for each in taken if each.is_renewal]
+            self._has_lost_renewal = False
+            return list(renewals)
         return taken
 
     async def _append(
@@ -548,12 +539,19 @@ class LogFollower:
         append = self._append_of(queued)
         with self._rejecting_on_failure(queued):
             tail = await self.reader.exchange(table, append, listen)
+        if tail.appended and tail.head is not None:
+            self._report_flush(tail.head.clock_ms - tail.head.appended_ms)
         self._await_entry(append, queued, tail.appended)
         self._changed_keys = []
         await self.reader.catch_up(table, tail)
         writes = [pending.write for pending in queued]
         if missed := notifications.missed_channels(self._changed_keys, writes, append.channels):
             await table.notify(missed, tail.appended)
+
+    def _report_flush(self, flush_ms: int) -> None:
+        if flush_ms >= SLOW_FLUSH_MS and self._service is not None:
+            for client in self._service.clients:
+                client.send(FlushNotice(flush_ms / 1000))
 
     def _has_only_releases(self) -> bool:
         # After one such entry comes a round, or a stream of releases would hold back all reads.
@@ -604,6 +602,7 @@ class LogFollower:
         if slot:
             self._own[append.entry] = queued
         else:
+            self._has_lost_renewal |= any(each.is_renewal for each in queued)
             self._reject(queued, _NOT_APPENDED)
 
     def _reject(self, queued: list[_QueuedWrite], error: Any) -> None:
