@@ -152,6 +152,25 @@ async def test_a_disk_that_stalls_fails_no_call(
 
 @pytest.mark.slow
 @simulate(seeds=1)
+async def test_a_replica_whose_disk_stalls_fails_no_large_write(world: World) -> None:
+    """Twenty writers of 100 kB use up the bytes in flight, and need half of their timeout while
+    flushes take 2.5 s. Each byte seems to occupy the link, but the replica responds to pings."""
+
+    async def write(delay_s: float) -> None:
+        await asyncio.sleep(delay_s)
+        for _ in range(12):
+            await client.put("key", bytes(100_000))
+
+    with simulated_store(world, "one replica") as (where, _, hosts, _):
+        async with AsyncClient(where, timeout=15) as client:
+            await client.put("key", "")
+            world.host(hosts[0]).disk.slow(2.45, 2.55)
+            await asyncio.gather(*(write(number / 10) for number in range(20)))
+            assert (await client.get("key")).version == 1 + 12 * 20
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
 async def test_a_slow_disk_of_postgresql_is_not_taken_for_a_narrow_link(world: World) -> None:
     """Sixty writers have 240 kB in flight, which fit into one entry, and each flush takes 2.2 s. A
     write waits for at most three flushes, because only four frames are in flight. In a smaller

@@ -92,11 +92,27 @@ def test_the_time_of_a_reported_flush_was_not_spent_on_the_link(flush_s: float, 
     """500 kB take 2.5 s. An earlier flush of 9 s explains nothing of that."""
     window = Window(4, 64)
     transfer(window, 0, 0, 0.001)
-    window.on_flush(FlushNotice(9))
+    window.on_flush(FlushNotice(9), 0.5)
     window.on_sent(1, 64, 30, 1)
-    window.on_flush(FlushNotice(flush_s))
+    window.on_flush(FlushNotice(flush_s), 3.4)
     window.bandwidth.note_transfer(500_000, 3.5)
     window.on_response(1, 3.5)
+    assert window.room == room
+
+
+@pytest.mark.parametrize(("is_busy", "room"), [(False, 63), (True, 31)])
+def test_a_stall_restores_a_limit_that_was_lowered_for_the_link(is_busy: bool, room: int) -> None:
+    """A first response is late. Pings then pass while one more call waits for 2 s, so the link was
+    not the cause. A limit that was lowered because the store was busy remains."""
+    window = Window(4, 64)
+    transfer(window, 0, 0, 0.001)
+    if is_busy:
+        window.on_busy(1)
+    transfer(window, 500_000, 1, 0.4 if is_busy else 2.1)
+    window.on_sent(2, 1, 30, 4)
+    window.on_prompt_pong(5)
+    assert window.room == 31
+    window.on_prompt_pong(6)
     assert window.room == room
 
 
@@ -147,6 +163,17 @@ def test_exhausted_bytes_are_an_overload_but_make_no_response_late() -> None:
         window.on_bytes_exhausted(sent_at)
         window.on_response(id, now)
     assert (window.room, window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3)) == (64, True)
+
+
+def test_bytes_that_are_exhausted_by_a_stalled_disk_are_no_overload() -> None:
+    """The same, but the database reports a flush of 2.1 s."""
+    window = Window(4, 64)
+    window.on_flush(FlushNotice(2.1), 0)
+    for id, (sent_at, now) in enumerate([(0, 0.01), (1, 2), (2, 3)]):
+        window.on_sent(id, 64, TIMEOUT_S, sent_at)
+        window.on_bytes_exhausted(sent_at)
+        window.on_response(id, now)
+    assert not window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3)
 
 
 def test_a_short_timeout_allows_less_queueing() -> None:

@@ -154,9 +154,9 @@ class PendingReads:
         """Record that the store has said that it is busy."""
         self._window.on_busy(now)
 
-    def on_flush(self, notice: FlushNotice) -> None:
+    def on_flush(self, notice: FlushNotice, now: float) -> None:
         """Record that the store has waited for its disk."""
-        self._window.on_flush(notice)
+        self._window.on_flush(notice, now)
 
     def on_response(self, response: messages.ReadResponse) -> None:
         """Deliver a response that the leader has confirmed."""
