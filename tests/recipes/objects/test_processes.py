@@ -210,7 +210,7 @@ def test_the_rooms_of_the_guide_expire_under_two_workers(tmp_path: Path) -> None
     Each round adds a room that has been idle since 1970. The worker that has deleted the first room
     is then stopped, so that the other one must delete the second. The busy room outlives both.
     """
-    guide = (ROOT / "docs/guides/replicated-objects.md").read_text()
+    guide = (ROOT / "docs/guides/many-objects.md").read_text()
     files = {block[2].strip(): block[3] for block in BLOCK.finditer(guide)}
     (tmp_path / "rooms.py").write_text(files["rooms.py"])
     assert "every(600," in files["expiry.py"]

@@ -159,7 +159,7 @@ SYSTEMS = (
             "Consensus in Practice II",
         ),
         call="client.propose(name, value)",
-        guide="replicated-objects.md",
+        guide="keys-and-transactions.md",
     ),
     System(
         name="command-consensus",
