@@ -75,11 +75,6 @@ class ClusterComparison:
         pauses = (f"pause if {fault}, s" for fault in FAULTS)
         return table(("", *pauses, "exceptions", "changes applied twice"), rows)
 
-    def against_fastest(self, processes: int) -> str:
-        """Give the range, over all mixes, of Quorate's rate divided by the highest other rate."""
-        ratios = [min(self._ratios(f"{processes} × {mix}")) for mix in MIXES]
-        return f"{min(ratios):.2f} to {max(ratios):.2f}"
-
     def totals(self, quantity: str) -> dict[str, int]:
         """Sum a count over all faults of each system."""
         by_system = grouped(self.faults["rows"], "system")

@@ -54,7 +54,7 @@ DOCTOR, UI, PLAY, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS = re.findall(
 )
 SYSTEMS = {
     command: re.findall(r"\(src/quorate/protocols/\w+/(\w+)", links)
-    for links, command in re.findall(r"^\|(.*)\| `(quorate .*)` \|$", README, re.MULTILINE)
+    for links, command in re.findall(r"^\|(.*)\| `(quorate [^`]*)` \|", README, re.MULTILINE)
 }
 """The table of the lecture's systems: each command, with the protocols whose source it links."""
 

@@ -12,6 +12,6 @@ def test_the_readme_shows_the_recorded_figures() -> None:
 
 
 def test_a_figure_that_was_edited_by_hand_is_replaced() -> None:
-    edited = TEXT.replace(" violations in ", " violations in 9")
+    edited = TEXT.replace(" times as fast as ", "0 times as fast as ")
     assert edited != TEXT
     assert with_recorded_figures(edited).split() == TEXT.split()

@@ -198,10 +198,8 @@ def test_only_its_options_start_the_cap_experiment(
     assert started == [(2, False), (None, True)]
 
 
-def test_the_bare_command_lists_the_systems_including_those_of_the_readme(capsys: Capture) -> None:
+def test_the_bare_command_lists_the_same_systems_as_the_readme(capsys: Capture) -> None:
     listed = re.findall(r"  quorate lecture (\S+)", lecture(capsys))
     assert listed == list(STORIES)
     readme = (ROOT / "README.md").read_text()
-    in_readme = re.findall(r"`quorate lecture (\w\S*)`", readme)
-    assert "paxos" in in_readme
-    assert set(in_readme) <= set(listed)
+    assert re.findall(r"`quorate lecture (\w\S*)`", readme) == listed
