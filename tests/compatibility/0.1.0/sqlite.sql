@@ -2,7 +2,7 @@ BEGIN TRANSACTION;
 CREATE TABLE quorate_fence (name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL);
 INSERT INTO "quorate_fence" VALUES('invoices.491dabd42b00f84e105e30ac6ecb880ab590601ff36cc6d35c01b704dc61b88d',7);
 CREATE TABLE quorate_inbox (name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL);
-INSERT INTO "quorate_inbox" VALUES('a-message.f53c09ca39717a45c62d9aca8f8113eddbfd5f81dcab0b33b1c1834075225e68',1799082996989);
+INSERT INTO "quorate_inbox" VALUES('a-message.f53c09ca39717a45c62d9aca8f8113eddbfd5f81dcab0b33b1c1834075225e68',1799094594354);
 CREATE TABLE quorate_outbox (
         number INTEGER PRIMARY KEY AUTOINCREMENT,
         id VARCHAR(36) NOT NULL UNIQUE,
@@ -20,11 +20,11 @@ CREATE TABLE quorate_outbox (
         error TEXT,
         UNIQUE (outbox, due, number)
     );
-INSERT INTO "quorate_outbox" VALUES(1,'a4a3c2e6-dc1c-42a4-bd58-e7ab59f533bf','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"ordered"}',NULL,1799082996990,NULL,NULL,0,0,0,NULL);
-INSERT INTO "quorate_outbox" VALUES(2,'91d0b0ae-ccca-4fa1-8058-60eafe7d83d8','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"paid"}',NULL,1799082996990,NULL,NULL,0,0,0,NULL);
-INSERT INTO "quorate_outbox" VALUES(3,'0c3714c1-f584-43c3-8560-c4a88f346e4a','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-order-7.ed5e4dfc16b733a37caf47d4dd866a9b037422b308ae2f01c1ca82b1d5bfcc55','order 7','"enqueued"','{"trace":"1"}',1799082996990,1577836800000,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(1,'c886f505-876c-481f-a44c-1c543dc72142','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"ordered"}',NULL,1799094594354,NULL,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(2,'dbef9df5-cd62-447a-be51-fd580a4bf0ce','orders.1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719','orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56','order 7','{"state":"paid"}',NULL,1799094594354,NULL,NULL,0,0,0,NULL);
+INSERT INTO "quorate_outbox" VALUES(3,'4caa8185-5c03-48ff-ac6d-8f2084c9a866','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-order-7.ed5e4dfc16b733a37caf47d4dd866a9b037422b308ae2f01c1ca82b1d5bfcc55','order 7','"enqueued"','{"trace":"1"}',1799094594354,1577836800000,NULL,0,0,0,NULL);
 CREATE TABLE quorate_outbox_key (name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL);
-INSERT INTO "quorate_outbox_key" VALUES('orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56',1799082996990);
+INSERT INTO "quorate_outbox_key" VALUES('orders-1c168adb00d208e42f93314529f1fa9c0427eb63233ceda95a5db52b7012a719-order-7.01fc34dd928f455e8d2ea53a02bfb3b28a5d44e47d6d41fed08a6c69fb2a0c56',1799094594354);
 CREATE TABLE quorate_outbox_scheduled (
         slot VARCHAR(250) NOT NULL UNIQUE, number INTEGER PRIMARY KEY AUTOINCREMENT,
         id VARCHAR(36) NOT NULL,
@@ -40,10 +40,10 @@ CREATE TABLE quorate_outbox_scheduled (
         error TEXT,
         UNIQUE (outbox, due, number)
     );
-INSERT INTO "quorate_outbox_scheduled" VALUES('33975423-68b3-41bf-ac2b-5909ec044ef2',2,'33975423-68b3-41bf-ac2b-5909ec044ef2','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1',NULL,'order 7','"due"','{"trace":"2"}',1799082996990,1577836800000,1577836800000,NULL,NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-once.181396d4d4f17bbe6faea17a26969f5bc77f5d01d9cbc110a3b4bda6bcf83bfe',3,'11ffa99e-c8b9-41e1-9891-b037a92ff52a','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','once',NULL,'"later"',NULL,1799082996990,7258118400000,7258118400000,NULL,NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-yearly.043bda11d497ef4e1a5686b355dfacf18c761f4d19866451bac9a1bfe1a1b9f3',4,'b620e591-d507-5501-a15e-efd50f919610','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','yearly',NULL,'"cron"',NULL,1799082996991,1830304800000,1830304800000,'{"cron":"0 3 1 1 *","tz":"Europe/Paris"}',NULL);
-INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-daily.6711be1275e49c0db176436ea4c4f32824e40e3ecc75d0abd01922f1326dd361',5,'002311fd-eec4-5586-8d88-2e10cd3bfd48','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','daily',NULL,'"interval"',NULL,1799082996991,1799107200000,1799107200000,'{"interval_s":86400,"catch_up":3}',NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('43690e86-cad0-4993-ac41-ec72cf624c36',2,'43690e86-cad0-4993-ac41-ec72cf624c36','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1',NULL,'order 7','"due"','{"trace":"2"}',1799094594354,1577836800000,1577836800000,NULL,NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-once.181396d4d4f17bbe6faea17a26969f5bc77f5d01d9cbc110a3b4bda6bcf83bfe',3,'61288c90-2851-4281-8c5d-b9938fe2fd34','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','once',NULL,'"later"',NULL,1799094594354,7258118400000,7258118400000,NULL,NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-yearly.043bda11d497ef4e1a5686b355dfacf18c761f4d19866451bac9a1bfe1a1b9f3',4,'b620e591-d507-5501-a15e-efd50f919610','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','yearly',NULL,'"cron"',NULL,1799094594355,1830304800000,1830304800000,'{"cron":"0 3 1 1 *","tz":"Europe/Paris"}',NULL);
+INSERT INTO "quorate_outbox_scheduled" VALUES('reminders-a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1-daily.6711be1275e49c0db176436ea4c4f32824e40e3ecc75d0abd01922f1326dd361',5,'002311fd-eec4-5586-8d88-2e10cd3bfd48','reminders.a53ebed84cc82c4263ad833445c43adc937797b83e172c9b462332fe07079ce1','daily',NULL,'"interval"',NULL,1799094594355,1799107200000,1799107200000,'{"interval_s":86400,"catch_up":3}',NULL);
 DELETE FROM "sqlite_sequence";
 INSERT INTO "sqlite_sequence" VALUES('quorate_outbox',3);
 INSERT INTO "sqlite_sequence" VALUES('quorate_outbox_scheduled',5);
