@@ -275,3 +275,27 @@ def test_a_push_full_of_progress_does_not_block_the_event_loop() -> None:
         return iterations
 
     assert asyncio.run(iterations_until_delivery()) == 50
+
+
+@pytest.mark.parametrize(("pushes", "is_kept"), [(5, True), (20, False)])
+def test_pushes_that_wait_for_their_turn_count_towards_the_memory_of_a_feed(
+    pushes: int, is_kept: bool
+) -> None:
+    """The first push ends the feed's turn, so the others wait. Each has 10 kB, and the limit is
+    100 kB here. A faulty replica could otherwise send them faster than the client reads them."""
+
+    async def flood() -> bool:
+        sent: dict[str, Any] = {}
+        group = group_of(4, False, 2, 4, 0, True)
+        client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, lambda _: None)
+        client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
+        client.on_response(messages.Changes(1, 1, False, [], True, 0))
+        frame = messages.encode(messages.Progress(1, 0))
+        data, feed = 10_000 // len(frame) * frame, sent["r4"].feed
+        for number in range(pushes):
+            client.on_message("r4", Push(feed, number * len(data), data))
+        has_feed = "r4" in client._feeds
+        client.stop()
+        return has_feed
+
+    assert asyncio.run(flood()) == is_kept
