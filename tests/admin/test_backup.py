@@ -13,7 +13,7 @@ import msgspec
 import pytest
 
 from quorate import AsyncClient, Client, Fenced, LocalCluster, Unavailable, fence_file
-from quorate.admin.backup import _Inbox
+from quorate.admin.inbox import Inbox
 from quorate.admin.store_admin import admin_of
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
@@ -130,7 +130,7 @@ async def test_a_late_part_from_a_former_leader_does_not_enter_the_backup(world:
         for message in Busy(), "first", "second":
             inbox.receive(link, message)
 
-    inbox, link = _Inbox(), mock.Mock(write=respond, lost=asyncio.Event())
+    inbox, link = Inbox(), mock.Mock(write=respond, lost=asyncio.Event())
     assert await inbox.ask(link, ReadSnapshot()) == "first"
 
 

@@ -11,6 +11,7 @@ Read `cluster_init` first.
 - Backing up and restoring a store: `backup` and `pbft_backup` write a `backup_file`, from which
   `restore` creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its
   quorum. `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
+  Both kinds of backup wait for their responses in an `inbox`.
 - Saving and restoring one replicated object: `object_export` and `object_import`.
 - Checking a store: `status` and `doctor`. `dashboard` shows a store on a web page.
 - `store_admin` chooses among the procedures for saving and checking, by the kind of store.

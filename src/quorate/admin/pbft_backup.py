@@ -11,9 +11,9 @@ import asyncio
 import logging
 import time
 from pathlib import Path
-from typing import Any
 
 from quorate._util.progress import OnProgress
+from quorate.admin.inbox import Inbox
 from quorate.kernel import NodeId
 from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
@@ -70,27 +70,15 @@ async def copy_store(
 
 async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:
     """Connect, and return the digest of the store that the replicas now retain for this client."""
-    responded: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
-
-    def receive(_: object, response: Any) -> None:
-        if type(response) is not messages.Busy and not responded.done():
-            responded.set_result(response)
-
-    link = await connector.connect(receive)
+    inbox = Inbox()
+    link = await connector.connect(inbox.receive)
     if link is None:
         raise Abandoned
     assert isinstance(link, QuorumConnection)
-    link.write(messages.ReadSnapshot())
     # A faulty replica may have presented an outdated configuration. The link then ends as soon as a
     # correct replica presents the current one, and only a new link can get a response.
-    lost = asyncio.create_task(link.lost.wait())
-    try:
-        await asyncio.wait([responded, lost], return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        lost.cancel()
-    if not responded.done():
+    if (response := await inbox.ask(link, messages.ReadSnapshot())) is None:
         raise Abandoned
-    response = responded.result()
     if isinstance(response, messages.ErrorResponse):
         raise response.error()
     return link, response.body
