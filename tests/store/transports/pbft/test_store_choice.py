@@ -34,7 +34,7 @@ def test_the_problem_says_what_the_replicas_have_reported() -> None:
     choice = StoreChoice(mock.Mock(linked=set()), 3, mock.Mock())
     assert choice.problem() == ""
     connect(choice, "n1", 0, Stage.BLANK)
-    assert "quorate bootstrap" in choice.problem()
+    assert re.search("first start.*quorate bootstrap.*After a restore", choice.problem())
     connect(choice, "n2", 7)
     assert re.match("n1 .*quorate doctor", choice.problem())
     connect(choice, "n1", 8)
