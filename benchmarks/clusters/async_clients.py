@@ -17,13 +17,12 @@ import nats
 from aetcd import rpc
 from kazoo.client import KazooClient
 from kazoo.exceptions import BadVersionError
-from nats.js.errors import APIError
 
 import quorate
 from benchmarks.clusters.clients import (
     BACKOFF_S_MAX,
     BACKOFF_S_MIN,
-    is_conflict,
+    try_award_in_nats,
     with_another_point,
 )
 from benchmarks.counters import TIMEOUT_S
@@ -128,23 +127,13 @@ async def zookeeper(address: str) -> AsyncIterator[AsyncScoreboard]:
 async def nats_bucket(address: str) -> AsyncIterator[AsyncScoreboard]:
     """Call NATS through nats-py."""
 
-    async def try_award(key: int) -> bool:
-        old = await bucket.get(str(key))
-        try:
-            await bucket.update(str(key), with_another_point(old.value), old.revision)
-        except APIError as error:
-            if not is_conflict(error):
-                raise
-            return False
-        return True
-
     async def read(key: int) -> bytes:
         return (await bucket.get(str(key))).value
 
     urls = [f"nats://{each}" for each in address.split(",")]
     async with await nats.connect(urls, dont_randomize=True) as client:
         bucket = await client.jetstream(timeout=TIMEOUT_S).key_value("board")
-        yield _scoreboard(try_award, read)
+        yield _scoreboard(partial(try_award_in_nats, bucket), read)
 
 
 @contextlib.asynccontextmanager

@@ -22,6 +22,7 @@ from aetcd import rpc
 from kazoo.client import KazooClient
 from kazoo.exceptions import BadVersionError
 from nats.js.errors import APIError, KeyWrongLastSequenceError
+from nats.js.kv import KeyValue
 
 from benchmarks.clusters.servers import REPLICAS, retry
 from benchmarks.counters import TIMEOUT_S, Place
@@ -75,9 +76,17 @@ def with_another_point(record: bytes) -> bytes:
     return json.dumps([name, points + 1]).encode()
 
 
-def is_conflict(error: APIError) -> bool:
-    """Check whether NATS has rejected a write because of another, perhaps still unreplicated."""
-    return isinstance(error, KeyWrongLastSequenceError) or "wrong last sequence" in str(error)
+async def try_award_in_nats(bucket: KeyValue, key: int) -> bool:
+    """Add a point with a conditional write. Returns False after a conflict."""
+    old = await bucket.get(str(key))
+    try:
+        await bucket.update(str(key), with_another_point(old.value), old.revision)
+    except APIError as error:
+        # NATS has another error for a conflict with a write that is not yet replicated.
+        if isinstance(error, KeyWrongLastSequenceError) or "wrong last sequence" in str(error):
+            return False
+        raise
+    return True
 
 
 @contextlib.contextmanager
@@ -158,16 +167,6 @@ def nats_bucket(place: Place, *, is_tuned: bool = False) -> Iterator[Scoreboard]
     async def create(records: Records) -> None:
         await asyncio.gather(*(bucket.put(str(key), value) for key, value in records))
 
-    async def try_award(key: int) -> bool:
-        old = await bucket.get(str(key))
-        try:
-            await bucket.update(str(key), with_another_point(old.value), old.revision)
-        except APIError as error:
-            if not is_conflict(error):
-                raise
-            return False
-        return True
-
     tuning = {"ping_interval": PING_S, "connect_timeout": SILENCE_S, "reconnect_time_wait": 0.05}
     logging.getLogger("nats").setLevel(logging.CRITICAL)
     urls = [f"nats://{address}" for address in place.address.split(",")]
@@ -180,7 +179,7 @@ def nats_bucket(place: Place, *, is_tuned: bool = False) -> Iterator[Scoreboard]
         )
         yield _scoreboard(
             lambda records: run(create(records)),
-            lambda key: run(try_award(key)),
+            lambda key: run(try_award_in_nats(bucket, key)),
             lambda key: run(bucket.get(str(key))).value,
             lambda: run(bucket.status()).values,
         )
