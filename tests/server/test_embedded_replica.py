@@ -289,6 +289,17 @@ def test_commands_that_inspect_start_no_replica(hosts: EmbeddedHosts, tmp_path: 
         assert not hosts.state.exists(), command
 
 
+@pytest.mark.parametrize("command", ["bootstrap --wait 0.1", "doctor --timeout 0.1"])
+def test_a_command_that_reaches_no_replica_names_the_variable_for_nat(
+    hosts: EmbeddedHosts, capsys: pytest.CaptureFixture[str], command: str
+) -> None:
+    """Behind NAT, a host does not find its own address in the list, and so starts no replica."""
+    os.environ["QUORATE"] = hosts.init(3)
+    capsys.readouterr()
+    assert quorate(command.split()) != 0
+    assert "QUORATE_NODE" in "".join(capsys.readouterr())
+
+
 def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
     hosts: EmbeddedHosts, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -22,6 +22,7 @@ from quorate.store.api.messages import (
 )
 from quorate.store.api.results import RangeResult
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.backlog import FlushNotice
 from quorate.store.transports.failure_detector import PING_S
 from quorate.store.transports.native import session
 from quorate.store.transports.native.admin import status
@@ -219,6 +220,32 @@ def test_calls_in_one_turn_of_the_event_loop_share_a_frame() -> None:
             assert list(await calls) == [1, 2]
 
     asyncio.run(body())
+
+
+@pytest.mark.parametrize(("is_reported", "frames"), [(True, [1, 40, 40]), (False, [1, 40, 20, 20])])
+@simulate(seeds=1)
+async def test_reads_that_have_waited_for_a_flush_do_not_blame_the_link(
+    world: World, is_reported: bool, frames: list[int]
+) -> None:
+    """Forty reads return 400 kB after 3 s. If the link has needed that time, only half as many
+    reads may be in flight from then on. If PostgreSQL reports a flush of 3 s, all forty may."""
+    item = bytes(10_000), 1, 1, 1, 0
+    async with ScriptedClient() as client:
+        replica, sizes = None, []
+        for count, took_s in (1, 0.01), (40, 3), (40, 0.01):
+            reads = asyncio.gather(*(client.get("key") for _ in range(count)))
+            replica = replica or await client.next_replica()
+            while count:
+                if type(query := await replica.asked.get()) is messages.Ping:
+                    continue
+                sizes.append(size := len(query.reads))
+                await asyncio.sleep(took_s)
+                if is_reported:
+                    replica.answer(FlushNotice(took_s))
+                replica.answer(ReadResponse(query.id, 0, 1, [item] * size))
+                count -= size
+            await reads
+    assert sizes == frames
 
 
 def test_a_response_that_arrived_while_the_event_loop_was_blocked_counts() -> None:

@@ -237,6 +237,34 @@ async def test_a_named_replica_is_asked_first_in_the_next_pass_only(world: World
     assert await search.passes(1) == "n1"
 
 
+@pytest.mark.parametrize("is_redirected", [False, True])
+@simulate(seeds=1)
+async def test_a_pass_waits_for_a_named_replica_unless_an_old_redirect_has_named_it(
+    world: World, is_redirected: bool
+) -> None:
+    """n2 has won an election, and responds in 20 ms, which is less than a pass waits for it.
+
+    If n2 has just announced itself, n1 is not asked. But a redirect that an idle client got a
+    second ago says little about n2, so the client asks n1 at the same time.
+    """
+    n1, n2 = Greeter(world, "n1"), Greeter(world, "n2")
+    search = Search("n1", "n2")
+    assert await search.passes(1) is None
+    if is_redirected:
+        search.redirect("n2:7001")
+    await asyncio.sleep(1)
+    if is_redirected:
+        n2.change(leads=True)
+    else:
+        await n2.announce(leads=True)
+
+    world.link("scenario", "n2").delay(0.01, 0.01)
+    n1.received.clear()
+    await search.connect(mock.Mock())
+    assert bool(n1.received) == is_redirected
+    await search.close()
+
+
 @simulate(seeds=1)
 async def test_a_leader_is_reached_again_at_the_address_that_has_worked(world: World) -> None:
     """The leader calls itself n1, but the client has reached it through a proxy."""
