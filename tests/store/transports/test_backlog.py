@@ -4,7 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.store.transports.backlog import FRAMES_MAX, MEMORY_S, FlushNotice, Latency, Window
+from quorate.store.transports.backlog import (
+    BANDWIDTH_MIN,
+    FRAMES_MAX,
+    MEMORY_S,
+    Bandwidth,
+    FlushNotice,
+    Latency,
+    Window,
+)
 
 TIMEOUT_S = 8.0
 """With this timeout, a busy store is late if it takes 0.25 s longer than the fastest."""
@@ -100,20 +108,71 @@ def test_the_time_of_a_reported_flush_was_not_spent_on_the_link(flush_s: float, 
     assert window.room == room
 
 
-@pytest.mark.parametrize(("is_busy", "room"), [(False, 63), (True, 31)])
-def test_a_stall_restores_a_limit_that_was_lowered_for_the_link(is_busy: bool, room: int) -> None:
+@pytest.mark.parametrize(
+    ("is_busy", "took_s", "room"),
+    [
+        pytest.param(False, 2.1, 63, id="the link seemed narrow"),
+        pytest.param(True, 0.4, 31, id="the store was busy"),
+        pytest.param(False, 28, 31, id="the calls nearly timed out"),
+    ],
+)
+def test_a_stall_restores_a_limit_that_was_lowered_for_the_link(
+    is_busy: bool, took_s: float, room: int
+) -> None:
     """A first response is late. Pings then pass while one more call waits for 2 s, so the link was
-    not the cause. A limit that was lowered because the store was busy remains."""
+    not the cause. A limit that was lowered for another reason remains."""
+    window = Window(4, 64)
+    transfer(window, 0, 29, 0.001)
+    if is_busy:
+        window.on_busy(33 - took_s)
+    transfer(window, 500_000 if took_s < 3 else 0, 33 - took_s, took_s)
+    window.on_sent(2, 1, 30, 34)
+    window.on_prompt_pong(35)
+    assert window.room == 31
+    window.on_prompt_pong(36)
+    assert window.room == room
+
+
+def test_the_pong_of_an_idle_client_shows_no_stall() -> None:
+    """The link has been silent for 3 s only because nothing was sent."""
     window = Window(4, 64)
     transfer(window, 0, 0, 0.001)
-    if is_busy:
-        window.on_busy(1)
-    transfer(window, 500_000, 1, 0.4 if is_busy else 2.1)
-    window.on_sent(2, 1, 30, 4)
-    window.on_prompt_pong(5)
-    assert window.room == 31
-    window.on_prompt_pong(6)
-    assert window.room == room
+    transfer(window, 500_000, 1, 2.1)
+    window.on_prompt_pong(6.1)
+    assert window.room == 32
+
+
+def test_the_time_before_several_pongs_counts_only_once() -> None:
+    """Three pongs show that the link was free for 0.5 of 2.7 s. The other 2.2 s are too long."""
+    window = Window(4, 64)
+    transfer(window, 0, 0, 0.001)
+    window.on_sent(1, 64, 30, 1)
+    for now in 1.3, 1.4, 1.5:
+        window.on_prompt_pong(now)
+    window.bandwidth.note_transfer(500_000, 3.7)
+    window.on_response(1, 3.7)
+    assert window.room == 32
+
+
+def test_the_bandwidth_is_that_of_the_best_half_second() -> None:
+    """Responses arrive eight times a second, at 40 kB/s, then at 200 kB/s, and then at 40 kB/s
+    again. A single one is too small to show the bandwidth, and the average is far below it. The
+    estimate is still the same in the next period of 30 s."""
+    bandwidth = Bandwidth()
+    bandwidth.begin_sample(0)
+    for number, size in enumerate([5_000] * 80 + [25_000] * 8 + [5_000] * 200, 1):
+        bandwidth.note_transfer(size, number / 8)
+    assert bandwidth.bytes_per_s == 200_000
+
+
+def test_forgotten_bytes_are_not_part_of_the_next_sample() -> None:
+    """A response for 500 kB is forgotten, and a small one follows within the same half second."""
+    bandwidth = Bandwidth()
+    bandwidth.begin_sample(0)
+    bandwidth.note_transfer(500_000, 0.1)
+    bandwidth.forget(0.1)
+    bandwidth.note_transfer(100, 0.2)
+    assert bandwidth.bytes_per_s == BANDWIDTH_MIN
 
 
 def test_a_link_that_has_become_narrow_is_noticed_within_a_minute() -> None:
@@ -165,15 +224,18 @@ def test_exhausted_bytes_are_an_overload_but_make_no_response_late() -> None:
     assert (window.room, window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3)) == (64, True)
 
 
-def test_bytes_that_are_exhausted_by_a_stalled_disk_are_no_overload() -> None:
-    """The same, but the database reports a flush of 2.1 s."""
+@pytest.mark.parametrize(("flush_s", "is_overload"), [(1.5, True), (2.1, False)])
+def test_bytes_that_are_exhausted_by_a_stalled_disk_are_no_overload(
+    flush_s: float, is_overload: bool
+) -> None:
+    """The same, but the database reports a flush, which is a stall if it takes over 1.5 s."""
     window = Window(4, 64)
-    window.on_flush(FlushNotice(2.1), 0)
+    window.on_flush(FlushNotice(flush_s), 0)
     for id, (sent_at, now) in enumerate([(0, 0.01), (1, 2), (2, 3)]):
         window.on_sent(id, 64, TIMEOUT_S, sent_at)
         window.on_bytes_exhausted(sent_at)
         window.on_response(id, now)
-    assert not window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3)
+    assert window.has_no_chance(3.5, TIMEOUT_S, 3 + TIMEOUT_S, 3) == is_overload
 
 
 def test_a_short_timeout_allows_less_queueing() -> None:

@@ -68,6 +68,8 @@ async def test_a_stopping_leader_asks_the_best_voter_as_soon_as_it_responds(tmp_
         replicator.on_message(peer, HealthPong(number, FORMAT))
     await asyncio.sleep(0.001)
     assert TransferLeadership("n2") in node.submitted
+    # n2 needs time to start its election, so no second ping begins another attempt at once.
+    assert {ping.number for _, ping in node.told if isinstance(ping, HealthPing)} == {number}
     node.transport.linked = set()
     await stopping
 

@@ -64,13 +64,15 @@ async def test_each_offer_doubles_the_wait_until_the_last_one_is_long_past() -> 
     assert await leader.checks_until_offer() == SLOW_CHECKS
 
 
+@pytest.mark.parametrize("own_s", [FAST_S, math.inf])
 @in_virtual_time
-async def test_a_fast_check_takes_back_two_slow_ones_and_an_election_all() -> None:
+async def test_a_fast_check_takes_back_two_slow_ones_and_an_election_all(own_s: float) -> None:
+    """A check without a figure, for which no majority has responded, counts as a fast one."""
     leader = Leader()
     assert await leader.checks_until_offer(9) is None
     leader.on_leading(was_asked=False)
     assert await leader.checks_until_offer(9) is None
-    leader.set_rounds(FAST_S, FAST_S)
+    leader.set_rounds(own_s, FAST_S)
     assert await leader.checks_until_offer(2) is None
     leader.set_rounds(SLOW_S, FAST_S)
     assert await leader.checks_until_offer() == SLOW_CHECKS - (9 - 2 * 2)

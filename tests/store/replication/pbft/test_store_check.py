@@ -14,8 +14,8 @@ from msgspec.structs import replace
 
 from quorate.errors import StorageError
 from quorate.kernel import Map, Signed
-from quorate.protocols.byzantine.pbft.messages import Commit, Fetch, Request, Tick
-from quorate.protocols.byzantine.pbft.state import Operation, Vote
+from quorate.protocols.byzantine.pbft.messages import Commit, Fetch, PrePrepare, Request, Tick
+from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation, Vote
 from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.messages import ReplicaRole
@@ -116,6 +116,9 @@ def test_a_blank_replica_follows_the_first_only_during_a_restore(
     if expected == FOUNDER:  # a faulty first replica cannot make a founder agree to two stores
         check.on_label("n1", replace(OTHER, stage=Stage.FOUNDER))
         assert check.own == FOUNDER
+        node.told.clear()  # two founders that responded to each other's labels would never stop
+        check.on_label("n1", first)
+        assert node.told == []
 
 
 @pytest.mark.parametrize(
@@ -142,6 +145,17 @@ def test_the_messages_that_count(
     passed = check.filter("n2", [("n2", "n1", message) for message in sent])
     assert {type(message) for _, _, message in passed} == {*handled, StoreLabel}
     assert check.admits(ROOT, b"", b"") == (own.stage is Stage.MEMBER)
+
+
+def test_an_oversized_message_is_dropped_before_its_signatures_are_verified(tmp_path: Path) -> None:
+    """The faulty n2 sends a batch with one request too many, each of which has a signature."""
+    check = replica_at(tmp_path, MEMBER, MEMBER).replicator.store_check
+    request = Signed("client", Operation("client", 1, b""))
+    sent = [
+        ("n2", "n1", PrePrepare(1, 1, b"", (request,) * count))
+        for count in (BATCH_MAX, BATCH_MAX + 1)
+    ]
+    assert check.filter("n2", sent) == sent[:1]
 
 
 @pytest.mark.parametrize(
