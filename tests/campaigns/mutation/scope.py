@@ -149,6 +149,7 @@ PARTS = {
             "store/transports/postgres",
             "store/transports/native/test_loss_notice.py",
             "recipes/state_machines/test_pacer.py",
+            "system/test_overload.py",
             "system/test_store_changes.py",
         ),
     ),
@@ -268,6 +269,7 @@ PARTS = {
             "server/test_rights.py",
             "server/test_auth*.py",
             "server/etcd/test_users.py",
+            "system/test_overload.py",
         ),
     ),
 }

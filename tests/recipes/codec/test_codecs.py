@@ -280,6 +280,7 @@ def test_the_json_is_natural(annotation: Any, value: Any, text: str) -> None:
     [
         (int, 1.0, "int, got float; convert the value"),
         (str, Colour.RED, "got Colour; it would come back as str"),
+        (tuple[int, int], Point(1), "or name Point in the annotation"),
         (Literal[1], True, "True"),
         (Literal[1], [], r"\[\]"),
         (list[int], (1,), "tuple"),

@@ -119,7 +119,10 @@ def test_a_client_in_a_reference_cycle_ends_without_warnings(
     assert not caplog.records
 
 
-def test_a_pickled_client_keeps_the_absolute_path_of_its_folder() -> None:
+def test_a_pickled_client_keeps_the_absolute_path_of_its_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
     assert bytes(Path("store").absolute()) in pickle.dumps(AsyncClient("./store"))
 
 

@@ -84,6 +84,23 @@ async def test_each_read_has_its_own_timeout_and_its_own_error(site: Site) -> No
 
 
 @on_site
+async def test_a_failed_request_gives_its_cause_to_each_read_that_still_waits(site: Site) -> None:
+    """Three reads share a request, and the first of them is cancelled before the request fails."""
+
+    async def fail_late() -> None:
+        await asyncio.sleep(1)
+        raise Unavailable("no leader") from cause
+
+    cause = ConnectionResetError()
+    head = HeadReader(mock.Mock(read_head=fail_late))
+    _lone, cancelled, *waiting = reads = [asyncio.create_task(head.read()) for _ in range(4)]
+    await asyncio.sleep(0.5)
+    cancelled.cancel()
+    await asyncio.wait_for(asyncio.gather(*reads, return_exceptions=True), 1)
+    assert [getattr(read.exception(), "__cause__", None) for read in waiting] == [cause, cause]
+
+
+@on_site
 async def test_closing_the_copy_ends_a_shared_request(site: Site) -> None:
     """The two reads that share it fail at once, and not at their timeout."""
     bank = await site.open()

@@ -122,6 +122,15 @@ def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_ba
     assert write(store, 3, Grant(1000))[0].lease == store.store_id + 1
 
 
+def test_copies_get_a_later_id_even_if_raised_tokens_have_reached_the_chosen_one() -> None:
+    """The original has decided the same `raise-tokens`, and so issues tokens under that id."""
+    store = StateMachine()
+    run(store, messages.RaiseTokens(10**9))
+    raised_id = store.store_id
+    store.change_store_id(1, chosen_id=raised_id)
+    assert store.store_id > raised_id
+
+
 def test_raised_tokens_exceed_the_given_one() -> None:
     store = StateMachine()
     run(store, messages.RaiseTokens(10**9))

@@ -877,3 +877,40 @@ def test_a_client_whose_bytes_are_used_up_rejects_calls_without_a_chance(
         return {type(call.exception()) for call in calls if call.done()}
 
     assert (Overloaded in asyncio.run(run())) == is_rejected
+
+
+@pytest.mark.parametrize(("size", "is_rejected"), [(300_000, True), (10, False)])
+@on_a_loop
+async def test_frames_that_queue_up_use_up_the_bytes_only_if_they_are_full(
+    size: int, is_rejected: bool
+) -> None:
+    """The first response is immediate, and the later ones take 1 s, so four frames are the limit.
+    If they are full, they hold 1.2 MB, and a call with 1 s left makes way for a later one."""
+    session = ClientSession(0.0)
+    for sent_at, now in (0, 0), (0, 1), (1, 2):
+        ask(session, A)
+        (frame,) = session.new_frames(sent_at, 0)
+        session.on_written(Written(session.id, frame.first, [DONE] * len(frame.commands)), now)
+    frames: list[Write] = []
+    for _ in range(FRAMES_MAX):
+        ask(session, Put(b"k", bytes(size)))
+        frames += session.new_frames(2, 0)
+    (late,) = ask(session, A, deadline=4)
+    ask(session, B, deadline=20)
+    assert list(session.new_frames(2.5, 0)) == []
+
+    session.on_written(Written(session.id, frames[0].first, [DONE]), 3)
+    (frame,) = session.new_frames(3, 0)
+    assert (frame.commands, late.future.done()) == ([B] if is_rejected else [A, B], is_rejected)
+
+
+@on_a_loop
+async def test_a_response_that_the_link_cannot_have_delayed_leaves_the_window_open() -> None:
+    """The link has carried 200 kB at once. The next 200 kB take 2.5 s, so the disk was slow."""
+    session = ClientSession(0.0)
+    for now in 0.0, 2.5:
+        ask(session, Put(b"k", bytes(200_000)))
+        (frame,) = session.new_frames(0.0, 0)
+        session.on_written(Written(session.id, frame.first, [DONE] * len(frame.commands)), now)
+    ask(session, *[A] * 100)
+    assert [len(frame.commands) for frame in session.new_frames(2.5, 0)] == [100]
