@@ -7,7 +7,7 @@ import functools
 from quorate.kernel import Network
 from quorate.properties.linearizable import Returned
 from quorate.protocols import build_world
-from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
+from quorate.workbench.sim.fault_script import Partition, run_scripted
 from quorate.workbench.studies.cap.experiment import (
     DURING,
     Plan,
@@ -18,7 +18,7 @@ from quorate.workbench.studies.cap.experiment import (
 from quorate.workbench.studies.cap.stores import STORES
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, simulated
 
 EXAMPLES_SECTION = "CAP Examples"
 CA_SECTION = "CAP: CA"
@@ -88,7 +88,7 @@ def _after_healing(kind: str, expected: str) -> Finding:
 def _write_with_one_replica(votes: int, expected: str) -> Finding:
     """Stop two of three replicas, and report whether a write is still served."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
-    stop = [Crash(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
+    stop = [crash(name, "start") for name in ("s2", "s3")]
     responses = run_scripted(world, stop, until_ms=10_000).monitor.global_state().outputs(Returned)
     return Finding(
         what=f"one replica of three is up, and a write needs {votes}: the write",

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from quorate.kernel import Header, Network
 from quorate.properties.consensus import Decided, Proposed
-from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
+from quorate.workbench.sim.fault_script import Fault, run_scripted
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, simulated
 from quorate.workbench.trace_world import world_of
 
 C = "flooding_consensus"
@@ -110,13 +110,13 @@ CLAIMS = (
                 "n1 fails before it has sent its value",
                 "v2",
                 THREE_NODES,
-                Crash(at=Moment(node="n1", event="start"), sent=0),
+                crash("n1", "start", sent=0),
             ),
             _decisions(
                 "n1 fails when it has sent its value only to n2, which passes it on",
                 "v1",
                 THREE_NODES,
-                Crash(at=Moment(node="n1", event="start"), sent=1),
+                crash("n1", "start", sent=1),
                 shown=True,
             ),
             checked(ALL_SCHEDULES, C, UNIFORM_AGREEMENT, "holds"),

@@ -5,12 +5,12 @@ from __future__ import annotations
 from quorate.kernel import Header, Output
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
-from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
+from quorate.workbench.sim.fault_script import Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
 from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, NEVER, flp, still_possible
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import gives_up, simulated
+from quorate.workbench.studies.lecture.evidence import crash, gives_up, simulated
 
 FISCHER = "Fischer, Lynch and Paterson, Impossibility of Distributed Consensus, JACM 1985"
 FLOODING = "flooding_consensus"
@@ -71,7 +71,7 @@ def _stalled_multicast() -> Finding:
 def _partition_resembles_crashes() -> Finding:
     """Show that a node takes the same steps whether its peers have crashed or are unreachable."""
     world = build_world(HEARTBEAT, settings={"nodes": 3})
-    down = [Crash(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
+    down = [crash(name, "start", sent=0) for name in ("n2", "n3")]
     cut = Partition(side=frozenset({"n1"}))
     failed, apart = (
         [

@@ -14,12 +14,12 @@ from quorate.protocols import build_world, find
 from quorate.protocols.paxos.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Fault, run_scripted
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 from quorate.workbench.studies.flp.trilemma import NEVER
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Example, Finding
-from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, gives_up, simulated
 from quorate.workbench.studies.lecture.state_machines import replicated_states
 from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep, traced_run
 from quorate.workbench.traces.cost import measure
@@ -204,7 +204,7 @@ LONG_TIMEOUT_MS = 5_120
 def _with_stopped_acceptors(stopped: int, expected: str) -> Finding:
     """Report whether Paxos decides if `stopped` of its five acceptors are down from the start."""
     world = build_world("paxos", settings={"acceptors": ACCEPTORS})
-    down = [Crash(at=Moment(node=f"a{number}", event="start")) for number in range(1, stopped + 1)]
+    down = [crash(f"a{number}", "start") for number in range(1, stopped + 1)]
     monitor = run_scripted(world, down, until_ms=10_000).monitor
     return Finding(
         what=f"{stopped} of {ACCEPTORS} acceptors have stopped: decided within 10 s",

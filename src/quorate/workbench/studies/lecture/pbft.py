@@ -14,16 +14,14 @@ from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
 from quorate.workbench.sim.fault_script import (
-    Crash,
     Delivery,
     Fault,
     GrowingDelay,
-    Moment,
     run_scripted,
 )
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, simulated
 from quorate.workbench.traces.cost import measure
 
 PBFT = "pbft"
@@ -67,7 +65,7 @@ def _message_counts() -> Finding:
 def _primary_replacement() -> Finding:
     """Stop the primary when a request arrives, and report the view that commits the request."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 1})
-    down = Crash(at=Moment(node="r1", event="Request"), before=True)
+    down = crash("r1", "Request", before=True)
     state = run_scripted(world, (down,), until_ms=5_000).monitor.global_state()
     views = {output.view for _, output in state.outputs(Committed)}
     return Finding(
@@ -164,7 +162,7 @@ def _bound_with_signatures() -> tuple[Finding, ...]:
         ),
         _quorums_of_two(),
         _quorums_of_three("all are loyal", 1),
-        _quorums_of_three("one is silent", 0, Crash(at=Moment(node="r3", event="start"))),
+        _quorums_of_three("one is silent", 0, crash("r3", "start")),
         simulated(
             "four that sign and wait for three; one is a traitor",
             PBFT,

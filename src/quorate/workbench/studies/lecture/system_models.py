@@ -9,13 +9,13 @@ from quorate.kernel.events import core
 from quorate.protocols import build_world, find
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.campaigns import Task
-from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
+from quorate.workbench.sim.fault_script import Partition, run_scripted
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
+from quorate.workbench.studies.lecture.evidence import checked, crash, scripted, simulated
 from quorate.workbench.traces.diagram_model import build_diagram
 
 LYNCH = "Lynch, Distributed Algorithms, 1996"
@@ -187,7 +187,7 @@ CLAIMS = (
                 "a participant is down when it is told to commit, and later asks",
                 TWO_PHASE,
                 "commits",
-                Crash(at=Moment(node="rm2", event="Prepare"), restart_ms=500),
+                crash("rm2", "Prepare", restart_ms=500),
                 settings={"participants": 2},
                 shown=True,
             ),
