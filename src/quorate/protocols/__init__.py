@@ -55,7 +55,6 @@ FAMILY_TITLES = {
 """The title of each folder, in the order in which the lecture first treats its subject."""
 
 WITHIN_MAX = 6
-LISTED_MAX = 60
 _ABBREVIATIONS = {"2pc": "two_phase_commit", "3pc": "three_phase_commit"}
 
 _RECORDED_PACKAGES = (
@@ -152,7 +151,7 @@ def chapters() -> dict[str, str]:
         for protocol in pkgutil.iter_modules(
             importlib.import_module(f"{__name__}.{chapter.name}").__path__
         )
-        if not protocol.name.startswith("_")  # shared by the protocols of a chapter
+        if not protocol.name.startswith("_")  # shared by the protocols of a family
     }
 
 
@@ -394,8 +393,8 @@ def settings_of(maker: WorldMaker) -> dict[str, Any]:
 def unknown(what: str, name: str, known: Iterable[str], listed_by: str = "") -> UsageError:
     """Return the error for an unknown name.
 
-    The message suggests similar names. It also lists all known names, unless there are many and
-    one is similar, or unless `listed_by` is a command that lists them.
+    The message suggests similar names. It also lists all known names, unless `listed_by` is a
+    command that lists them.
     """
     options = list(known)
     names = [option.partition("=")[0] for option in options]
@@ -406,7 +405,5 @@ def unknown(what: str, name: str, known: Iterable[str], listed_by: str = "") -> 
     hint = f" Did you mean {' or '.join(near)}?" if near else ""
     if listed_by:
         return UsageError(f"unknown {what} {name!r}.{hint} For a list, run: {listed_by}")
-    if near and len(options) > LISTED_MAX:
-        return UsageError(f"unknown {what} {name!r}.{hint}")
     choices = f"Choose from: {', '.join(options)}" if options else "None are defined."
     return UsageError(f"unknown {what} {name!r}.{hint} {choices}")

@@ -269,7 +269,10 @@ class PrePrepare(Message, frozen=True, omit_defaults=True):
 
 
 class Prepare(Message, frozen=True):
-    """Backup → replicas: has accepted this pre-prepare, and no other with its number."""
+    """Replica → replicas: has accepted this batch, and no other with its number.
+
+    A primary sends this message only for the batches with which its view starts.
+    """
 
     view: int
     seq: int
