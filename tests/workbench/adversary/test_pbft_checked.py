@@ -37,9 +37,9 @@ def world(traitors: str) -> World:
 @pytest.mark.parametrize(
     ("traitor", "distinct", "transitions", "depth"),
     [
-        ("r1", 1_503_524, 8_134_947, 27),
-        ("r2", 825_424, 4_190_937, 28),
-        ("r3", 726_130, 4_068_993, 28),
+        ("r1", 2_407_686, 13_105_177, 29),
+        ("r2", 1_071_592, 5_456_683, 31),
+        ("r3", 1_237_954, 6_936_943, 30),
     ],
 )
 def test_one_traitor_does_no_harm_during_a_view_change(
