@@ -55,7 +55,7 @@ def count_while(client: Client, command: str) -> int:
 
 def main() -> None:
     create_hosts()
-    init = from_guide("run-a-cluster", "init (?!.*--embedded).*")
+    init = from_guide("run-a-cluster", "init .*")
     rotate = from_guide("tls", "rotate .*")
     if sys.argv[2] == "pbft":
         init += " host3:7011 --protocol pbft"

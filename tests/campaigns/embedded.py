@@ -187,7 +187,7 @@ class Campaign:
         self._resumed_s: dict[str, list[float]] = {}
         self._string = ""
 
-        guide = (ROOT / "docs/guides/run-a-cluster.md").read_text()
+        guide = (ROOT / "docs/guides/embedded-replicas.md").read_text()
         (init,) = re.findall(r"^\$ quorate (init .*--embedded.*)", guide, re.MULTILINE)
         init = init.replace("/var/lib/quorate", str(home / "state"))
         self._take_string(init.replace(" ".join(HOSTS), " ".join(endpoints[:3])))

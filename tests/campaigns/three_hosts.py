@@ -39,7 +39,7 @@ def capture(tap: socket.socket) -> None:
 
 
 def follow(guide: str, options: str) -> None:
-    init = re.findall(r"^\$ (quorate init (?!.*--embedded).*)", guide, re.MULTILINE)[0]
+    init = re.findall(r"^\$ (quorate init .*)", guide, re.MULTILINE)[0]
     printed = shell(f"{init} {options}")
     replicas = []
     for host, files, command in re.findall(r"(\w+):7001 +(\S+) +(quorate serve .*)", printed):
