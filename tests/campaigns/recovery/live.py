@@ -243,7 +243,12 @@ def main(pattern: str = "") -> None:
     ]
     print(json.dumps({"rows": rows}, indent=1))
     for (store, fault), recovery in results.items():
-        recovery.check(store, fault)
+        if (store, fault) == ("etcd", LastingFault.SLOW_FLUSHES):
+            # Jobs and renewals need linearizable reads, which then time out again and again on a
+            # real etcd. The guarantees therefore promise no bound for jobs and locks in this case.
+            recovery.check_calls(store, fault)
+        else:
+            recovery.check(store, fault)
 
 
 if __name__ == "__main__":

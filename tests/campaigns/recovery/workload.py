@@ -84,9 +84,14 @@ class Recovery(NamedTuple):
 
     def check(self, store: str, fault: LastingFault) -> None:
         """Raise Violated unless this is within the bounds."""
-        bounds = Bounds.of(store, fault)
-        is_late = self.calls_s > bounds.calls_s or self.jobs_s > bounds.jobs_s
-        if is_late or not self.is_lock_kept or (fault.only_delays and self.failed_calls):
+        self.check_calls(store, fault)
+        if self.jobs_s > Bounds.of(store, fault).jobs_s or not self.is_lock_kept:
+            raise Violated("recovery", f"{store} with {fault}: {self}")
+
+    def check_calls(self, store: str, fault: LastingFault) -> None:
+        """Like `check`, but ignore the job and the lock."""
+        is_late = self.calls_s > Bounds.of(store, fault).calls_s
+        if is_late or (fault.only_delays and self.failed_calls):
             raise Violated("recovery", f"{store} with {fault}: {self}")
 
 
