@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from readme_figures import README, with_recorded_figures
 
 TEXT = README.read_text("utf-8")
@@ -12,6 +14,6 @@ def test_the_readme_shows_the_recorded_figures() -> None:
 
 
 def test_a_figure_that_was_edited_by_hand_is_replaced() -> None:
-    edited = TEXT.replace(" times as fast as ", "0 times as fast as ")
+    edited = re.sub(r"(?<=\d)(?=\stimes\sas\sfast)", "0", TEXT)
     assert edited != TEXT
     assert with_recorded_figures(edited).split() == TEXT.split()
