@@ -17,7 +17,7 @@ from quorate.runtime import Node
 from quorate.server.native import NativeConnection
 from quorate.store.state.state_machine import StateMachine
 
-# The leader's CPU time, rounded from `python -m benchmarks.overload costs`.
+# The leader's CPU time, rounded from `python -m benchmarks.overload costs` on a slow machine.
 HANDSHAKE_S = 0.005
 FRAME_S = 0.000_16
 COMMAND_S = 0.000_02
