@@ -244,8 +244,8 @@ def main(pattern: str = "") -> None:
     print(json.dumps({"rows": rows}, indent=1))
     for (store, fault), recovery in results.items():
         if (store, fault) == ("etcd", LastingFault.SLOW_FLUSHES):
-            # Jobs and renewals need linearizable reads, which then time out again and again on a
-            # real etcd. The guarantees therefore promise no bound for jobs and locks in this case.
+            # On a real etcd, the job then sometimes waits for minutes, and the lock is sometimes
+            # lost. The cause is unknown, so the guarantees promise no bound for jobs and locks.
             recovery.check_calls(store, fault)
         else:
             recovery.check(store, fault)

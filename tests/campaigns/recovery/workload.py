@@ -58,7 +58,7 @@ class Bounds(NamedTuple):
             if store == "pbft":
                 return cls(30, 180, 90)
             if store == "etcd":  # a renewal needs a linearizable read, which can take 20 s there
-                return cls(20, 90, 90)
+                return cls(20, 90, 90)  # on a real etcd, only the first bound is promised
             return cls(20, 60, 45) if store == "paxos" else cls(15, 45, 20)
         if fault is LastingFault.DEAD_WORKERS:
             return cls(10, TAKEOVER_S, 20)
