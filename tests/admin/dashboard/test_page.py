@@ -81,6 +81,7 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         row = page.locator("[data-job=mailer]")
         expect(row.locator(".badge")).to_have_text(["running"])
         assert not stopped.is_set()
+        expect(row.locator(".buttons button")).to_have_text(["Pause"])  # Trigger would do nothing
         row.get_by_role("button", name="Pause").click()
         assert stopped.wait(HANG_S)
         expect(row.locator(".badge")).to_have_text(["paused"])
@@ -92,6 +93,45 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         row.get_by_role("button", name="report").click()
         expect(page.locator(".details")).to_contain_text(f"ValueError: {HOSTILE}")
         expect(page.locator(".details .badge")).to_have_text(["failed"])
+
+
+def test_a_double_click_triggers_one_run_and_does_not_undo_a_pause(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    """The second click comes at once, or only after the page has shown the first one's effect."""
+    root.cron("0 0 29 2 *", name="export", ttl=HANG_S)(lambda run: None)
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        posts: list[str] = []
+        page.on("request", lambda sent: posts.append(sent.url) if sent.post_data else None)
+        row = page.locator("[data-job=export]")
+        row.get_by_role("button", name="Trigger").dblclick()
+        expect(row).to_contain_text("done")
+        row.get_by_role("button", name="Pause").click()
+        expect(row.get_by_role("button", name="Resume")).to_be_enabled()
+        page.mouse.down(click_count=2)
+        page.mouse.up(click_count=2)
+        expect(row.locator(".badge")).to_have_text(["paused"])
+        expect(row.get_by_role("button", name="Resume")).to_be_focused()
+        assert [url.rpartition("/")[2] for url in posts] == ["trigger-job", "pause-job"]
+        page.keyboard.press("Enter")  # a separate press does count
+        expect(row.locator(".badge")).to_have_text(["idle"])
+
+
+def test_the_focus_stays_with_its_job_when_another_job_appears_above(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    """Enter must run "billing", although "archive" has taken its place in the list."""
+    root.cron("0 0 29 2 *", name="billing", ttl=HANG_S)(lambda run: None)
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page, cluster.client() as other:
+        page.locator("[data-job=billing]").get_by_role("button", name="Trigger").focus()
+        other.cron("0 0 29 2 *", name="archive", ttl=HANG_S)(lambda run: None)
+        other.start()
+        expect(page.locator("[data-job=archive]")).to_be_visible()
+        page.keyboard.press("Enter")
+        expect(page.locator("#toast")).to_contain_text("Triggered")
+        assert page.locator("#toast").inner_text() == "Triggered billing."
 
 
 def test_a_singleton_that_runs_again_is_not_shown_as_failing(
@@ -192,7 +232,7 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         expect(keys).to_contain_text("prefix 'vault/'")
         assert keys.locator("td").count() == 0
 
-        expect(page.locator(".disclosure")).to_have_text(["audit", "shop-report"])
+        expect(page.locator("#jobs .disclosure")).to_have_text(["audit", "shop-report"])
         page.locator("[data-job=shop-report]").get_by_role("button", name="Pause").click()
         expect(page.locator("#toast")).to_have_text("Paused shop-report.")
         expect(

@@ -78,7 +78,7 @@ function replicaCard(replica, { leader }) {
   };
   return html(
     "article",
-    { class: `card replica ${tone}`, "data-node": node },
+    { class: `card replica ${tone}`, "data-key": endpoint, "data-node": node },
     html("div", { class: "heading" }, html("h2", {}, node || "?"), code(endpoint), badge(role || "no response", tone)),
     role ? html("dl", {}, Object.entries(facts).map(fact)) : note(replica.error),
   );
@@ -87,6 +87,6 @@ function replicaCard(replica, { leader }) {
 function eventList(events) {
   if (!events.length) return empty("Nothing has happened yet.");
   const item = ({ time, node, text }) =>
-    html("li", { class: "event" }, html("time", {}, format.clock(time)), badge(node), html("span", {}, text));
+    html("li", { class: "event", "data-key": `${time} ${node}` }, html("time", {}, format.clock(time)), badge(node), html("span", {}, text));
   return html("ol", { class: "list" }, events.map(item));
 }

@@ -25,18 +25,30 @@ export const html = (tag, attributes = {}, ...children) =>
 export const svg = (tag, attributes = {}, ...children) =>
   fill(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
 
-/** Gives an element new children. It reuses the old ones, so that focus and selection survive. */
+/**
+ * Gives an element new children. It reuses the old ones, so that focus and selection survive.
+ *
+ * A child with `data-key` only ever replaces the old child with that key. By position alone, a new
+ * first row would turn the focused button of one job into the button of another.
+ */
 export function render(parent, ...children) {
-  const nodes = nodesOf(children);
-  nodes.forEach((node, index) => {
-    const old = parent.childNodes[index];
-    if (!old) parent.append(node);
-    else if (old.nodeName !== node.nodeName) old.replaceWith(node);
-    else if (old instanceof Element) update(old, node);
-    else if (old.data !== node.data) old.data = node.data;
+  const unused = Map.groupBy(parent.childNodes, identityOf);
+  const nodes = nodesOf(children).map((node) => {
+    const old = unused.get(identityOf(node))?.shift();
+    if (old instanceof Element) update(old, node);
+    else if (old && old.data !== node.data) old.data = node.data;
+    return old ?? node;
   });
-  while (parent.childNodes.length > nodes.length) parent.lastChild.remove();
+  // Remove before inserting, so that the other children need not move. A move loses the focus.
+  for (const old of [...unused.values()].flat()) old.remove();
+  let next = parent.firstChild;
+  for (const node of nodes) {
+    if (node === next) next = node.nextSibling;
+    else parent.insertBefore(node, next);
+  }
 }
+
+const identityOf = (node) => `${node.nodeName} ${node.dataset?.key ?? ""}`;
 
 function update(old, node) {
   for (const name of old.getAttributeNames()) {

@@ -3,15 +3,17 @@
 import { html, svg } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { badge, code, empty, note, row, table } from "./widgets.js";
+import { badge, code, details, empty, note, row, table } from "./widgets.js";
 
 const HEADINGS = ["Job", "State", "Recent runs", "Last run", "Next run", ""];
 const TONES = { done: "good", failed: "bad", skipped: "plain" };
 const BAR = { width: 5, step: 8, height: 22, minimum: 7, count: 20 };
 const STABLE_S = 15; // as in the health checks of a worker
+const DOUBLE_PRESS_MS = 500;
 
 export class Jobs extends Panel {
   #opened = null;
+  #busy = new Set();
 
   constructor() {
     super("jobs", "Jobs");
@@ -44,26 +46,49 @@ export class Jobs extends Panel {
       status.next_time && [dueText(status.next_time), note(format.clock(status.next_time, { timeZoneName: "short" }))],
       this.#buttons(status, may_control),
     ];
-    const details = html("tr", { class: "details" }, html("td", { colspan: HEADINGS.length }, history(runs)));
-    return [row(cells, { "data-job": status.name }), isOpen && details];
+    return [
+      row(status.name, cells, { "data-job": status.name }),
+      isOpen && details(status.name, HEADINGS.length, history(runs)),
+    ];
   }
 
-  #buttons({ name, kind, paused }, mayControl) {
+  #buttons(status, mayControl) {
+    const { name, paused, workers } = status;
     const button = (label, action, confirmation) =>
       html("button", {
+        "data-key": action,
         disabled: !mayControl,
+        "aria-disabled": this.#busy.has(name) && "true", // unlike `disabled`, this keeps the focus
         title: !mayControl && "This needs the lock permission for the name of the job.",
-        onclick: () => this.act(action, { job: name }, confirmation),
+        onclick: (event) => this.#press(event, name, action, confirmation),
       }, label);
-    const isStopped = kind === "singleton" && paused;
+    const triggered = `Triggered ${name}.${workers === 0 ? " It will run when a worker starts." : ""}`;
     return html(
       "div",
       { class: "buttons" },
-      !isStopped && button("Trigger", "trigger-job", `Triggered ${name}.`),
+      canTrigger(status) && button("Trigger", "trigger-job", triggered),
       paused ? button("Resume", "resume-job", `Resumed ${name}.`) : button("Pause", "pause-job", `Paused ${name}.`),
     );
   }
+
+  /** Acts once. A second press would start another run, or hit the Resume that has replaced Pause. */
+  async #press({ detail: clicks, target: button }, job, action, confirmation) {
+    if (clicks > 1 || this.#busy.has(job)) return;
+    const buttons = button.parentElement;
+    this.#busy.add(job);
+    this.draw();
+    const delay = new Promise((resolve) => setTimeout(resolve, DOUBLE_PRESS_MS));
+    await Promise.all([this.act(action, { job }, confirmation), delay]);
+    this.#busy.delete(job);
+    this.draw();
+    const hasLostFocus = !button.isConnected && document.activeElement === document.body;
+    if (hasLostFocus && action !== "trigger-job") buttons.lastChild.focus({ preventScroll: true });
+  }
 }
+
+// A trigger only restarts a singleton that has returned, or that is waiting after a failure.
+const canTrigger = ({ kind, paused, running_since, workers }) =>
+  kind !== "singleton" || !(paused || running_since || workers === 0);
 
 function scheduleOf({ kind, schedule, tz }) {
   if (kind === "singleton") return kind;
@@ -120,7 +145,7 @@ function bars(runs) {
 function history(runs) {
   if (!runs.length) return empty("No run has ended yet.");
   const rows = runs.map((run) =>
-    row([
+    row(run.scheduled, [
       [format.clock(run.scheduled), run.triggered && " (triggered)", run.count > 1 && ` and ${run.count - 1} more`],
       badge(run.outcome, TONES[run.outcome]),
       timeTaken(run),

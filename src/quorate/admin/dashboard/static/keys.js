@@ -41,7 +41,7 @@ export class Keys extends Panel {
   }
 
   content({ entries, next }) {
-    const page = (label, start) => html("button", { onclick: () => this.#go(this.#prefix, start) }, label);
+    const page = (label, start) => html("button", { "data-key": label, onclick: () => this.#go(this.#prefix, start) }, label);
     return [
       entries.length
         ? table(["Key", "Value", "Size", "Revision"], entries.map((entry) => this.#row(entry)))
@@ -51,8 +51,8 @@ export class Keys extends Panel {
   }
 
   #row({ key, value }) {
-    if (!value) return row([this.#link(key), "", "", ""]);
-    return row([
+    if (!value) return row(key.quoted, [this.#link(key), "", "", ""]);
+    return row(key.quoted, [
       [code(key.text), value.leased && badge("lease")],
       html("code", { class: "value" }, value.text, value.truncated && "…"),
       note(format.bytes(value.size)),

@@ -28,7 +28,7 @@ function lockItem({ name, holders, waiters }) {
   const others = waiters.length - WAITERS_SHOWN;
   return html(
     "li",
-    { class: "lock" },
+    { class: "lock", "data-key": name },
     html("div", {}, html("b", {}, name), permits > 1 && note(`${holders.length} of ${permits} permits`)),
     html(
       "ol",
@@ -43,7 +43,7 @@ function lockItem({ name, holders, waiters }) {
 const contender = ({ process, token }, state) =>
   html(
     "li",
-    { title: `Fencing token ${token}` },
+    { "data-key": token, title: `Fencing token ${token}` },
     state,
     code(format.processName(process)),
     note(`queued ${format.relative(process.since)}`),

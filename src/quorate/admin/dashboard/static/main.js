@@ -22,5 +22,8 @@ const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   for (const panel of panels) panel.setUser(data);
 });
 
+// An Enter key that is held down would press the focused button again and again.
+document.addEventListener("keydown", (event) => event.repeat && event.key === "Enter" && event.preventDefault());
+
 for (const panel of panels) panel.draw();
 for (const source of [new Cluster(), user, ...panels]) source.refresh();

@@ -3,7 +3,7 @@
 import { html } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { badge, code, empty, note, row, table } from "./widgets.js";
+import { badge, code, details, empty, note, row, table } from "./widgets.js";
 
 const HEADINGS = ["Name", "Size", "Snapshot", "Log"];
 const SMALL_BYTES = 1 << 20; // each refresh downloads the object that is open
@@ -54,8 +54,10 @@ export class Objects extends Panel {
       [format.bytes(summary.snapshot_bytes), unfinished],
       format.bytes(summary.log_bytes),
     ];
-    const details = html("td", { colspan: HEADINGS.length }, findings.map(explanation), stateOf(state));
-    return [row(cells, { "data-object": summary.name }), isOpen && html("tr", { class: "details" }, details)];
+    return [
+      row(summary.name, cells, { "data-object": summary.name }),
+      isOpen && details(summary.name, HEADINGS.length, findings.map(explanation), stateOf(state)),
+    ];
   }
 }
 

@@ -42,7 +42,7 @@ function outbox({ name, backlog, oldest, dead }) {
     backlog > 0 && [format.plural(backlog, "message"), since(oldest)],
     advice,
   ];
-  return row(cells, { "data-outbox": name });
+  return row(`outbox ${name}`, cells, { "data-outbox": name });
 }
 
 function database({ name, count, oldest, ids }) {
@@ -52,7 +52,7 @@ function database({ name, count, oldest, ids }) {
     count > 0 && [format.plural(count, "transaction"), since(oldest)],
     count > 0 && ["See ", code("quorate tx list"), ".", ids.slice(0, IDS_SHOWN).map((id) => note(id))],
   ];
-  return row(cells, { "data-database": name });
+  return row(`database ${name}`, cells, { "data-database": name });
 }
 
 const since = (oldest) => oldest && note(`the oldest for ${format.duration(format.age(oldest))}`);

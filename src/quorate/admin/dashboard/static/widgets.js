@@ -17,8 +17,17 @@ export const empty = (...content) => html("p", { class: "empty" }, content);
 /** A table. `rows` are made by `row`. On a narrow screen, each row becomes a block. */
 export function table(headings, rows) {
   const head = html("tr", {}, headings.map((text) => html("th", {}, text)));
-  return html("table", {}, html("thead", {}, head), html("tbody", {}, rows));
+  const body = html("tbody", {}, rows);
+  for (const { cells } of body.querySelectorAll(":scope > :not(.details)")) {
+    headings.forEach((text, index) => (cells[index].dataset.label = text));
+  }
+  return html("table", {}, html("thead", {}, head), body);
 }
 
-export const row = (cells, attributes = {}) =>
-  html("tr", attributes, cells.map((cell) => html("td", {}, cell)));
+/** A row. `key` names what the row shows, so that the row keeps its element when the list changes. */
+export const row = (key, cells, attributes = {}) =>
+  html("tr", { "data-key": `row ${key}`, ...attributes }, cells.map((cell) => html("td", {}, cell)));
+
+/** The row that opens below the row with this key. */
+export const details = (key, colspan, ...content) =>
+  html("tr", { "data-key": `details ${key}`, class: "details" }, html("td", { colspan }, content));
