@@ -180,12 +180,25 @@ async def database_status(url: PostgresUrl) -> StatusTable:
 
 async def etcd_status(url: EtcdUrl) -> StatusTable:
     """Query the status of each member of etcd. This needs the extra "etcd"."""
-    from quorate.store.transports.etcd.member_status import MemberStatus, has_quorum, survey
+    from quorate.store.transports.etcd.member_status import (
+        HiddenStatus,
+        MemberStatus,
+        has_quorum,
+        survey,
+    )
 
-    members: dict[str, MemberStatus | None] = {}
+    members: dict[str, MemberStatus | HiddenStatus | None] = {}
     rows = []
     warnings = []
+    is_served = False
     for endpoint, status in (await survey(url, ETCD_TIMEOUT_S)).items():
+        if isinstance(status, HiddenStatus):
+            warnings.append(f"etcd at {endpoint} shows its details only to the user root")
+            members[endpoint] = status
+            role = "available" if status.has_quorum else "has no quorum"
+            rows.append((endpoint, "–", role, "", "", "", ""))
+            is_served |= status.has_quorum
+            continue
         if not isinstance(status, MemberStatus):
             warnings.append(str(status))
             members[endpoint] = None
@@ -196,8 +209,9 @@ async def etcd_status(url: EtcdUrl) -> StatusTable:
         role = "leader" if status.leads else "follower" if status.leader else "has no leader"
         counts = str(status.term), str(status.revision), format_size(status.size_bytes)
         rows.append((endpoint, status.member, role, status.version, *counts))
-    has_leader = any(member and member.leads for member in members.values())
-    if not has_leader and any(member and member.leader for member in members.values()):
+    shown = [member for member in members.values() if isinstance(member, MemberStatus)]
+    is_served |= any(member.leads for member in shown)
+    if not is_served and any(member.leader for member in shown):
         # The leader is not among the addresses, for example because a proxy chose a follower.
-        has_leader = await has_quorum(url, ETCD_TIMEOUT_S)
-    return StatusTable(ETCD_HEADINGS, rows, members, warnings, is_available=has_leader)
+        is_served = await has_quorum(url, ETCD_TIMEOUT_S)
+    return StatusTable(ETCD_HEADINGS, rows, members, warnings, is_available=is_served)

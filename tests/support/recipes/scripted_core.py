@@ -52,7 +52,9 @@ class ScriptedCore:
     renewed_at = -math.inf
 
     def __init__(self) -> None:
-        self.target = SimpleNamespace(renewal_validity_s=math.inf, has_queue_watches=False)
+        self.target = SimpleNamespace(
+            renewal_validity_s=math.inf, has_queue_watches=False, has_slow_renewals=False
+        )
         self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
@@ -70,7 +72,7 @@ class ScriptedCore:
         """Let the open watch return a change, or raise an error."""
         self._changes.put_nowait(change)
 
-    def write(self, renewal: KeepAlive) -> asyncio.Future[WriteResult]:
+    def write(self, renewal: KeepAlive, timeout_s: float) -> asyncio.Future[WriteResult]:
         async def renew() -> WriteResult:
             return WriteResult(await self.keep_alive(renewal.lease))
 

@@ -46,6 +46,8 @@ class StoreTarget(ABC):
             prevent it from taking effect later. Two-phase commit depends on this.
         has_queue_watches: Whether the store tells a waiter when it has reached the head of a lock's
             queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
+        has_slow_renewals: Whether the renewal of a lease takes several requests in a row. It then
+            gets the time that the lease has left, if that is more than the client's timeout.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
         job_records_max: How many records of its runs each job keeps.
@@ -57,6 +59,7 @@ class StoreTarget(ABC):
     endpoints: tuple[str, ...]
     has_sessions = True
     has_queue_watches = True
+    has_slow_renewals = False
     renewal_validity_s = math.inf
     job_records_max = 100
     remedies: Mapping[HealthReason, str] = MappingProxyType({})

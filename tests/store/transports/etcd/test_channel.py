@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import math
+from typing import Any
 from unittest import mock
 
 import pytest
 
 import quorate
-from quorate.store.etcd import schema
+from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd import transport
+from quorate.store.transports.etcd.call_attempts import ATTEMPTS_MAX
 from quorate.store.transports.etcd.channel import Channel
-from quorate.store.transports.etcd.url import EtcdUrl
-from quorate.store.transports.failure_detector import MEMORY_S, FailureDetector
 from support.recipes.bank import Bank
 from support.recipes.simulated_stores import standing_in_for_etcd
 from support.simulator import World, simulate, start_service
@@ -32,33 +33,126 @@ def silence_connection(world: World, client: quorate.AsyncClient) -> None:
     world.link("scenario", member).drop_connections()
 
 
+class SlowMember:
+    """Stands between a client and its member, and delays or loses the reads.
+
+    Attributes:
+        delays_s: The delays of the next reads. The last one applies to all further reads.
+        sent: The number of reads so far, without the client's probes.
+        most_open: The highest number of those that were open together.
+    """
+
+    def __init__(self, client: quorate.AsyncClient, *delays_s: float) -> None:
+        self.delays_s = list(delays_s)
+        self.sent = self.open = self.most_open = 0
+        channel = channel_of(client)
+        self._exchange, channel._exchange = channel._exchange, self._delay
+
+    async def _delay(self, connection: Any, method: Method, request: Any, *options: bool) -> Any:
+        if method is Method.RANGE and request.key != b"health":
+            self.sent += 1
+            self.open += 1
+            self.most_open = max(self.most_open, self.open)
+            try:
+                await asyncio.sleep(self.delays_s.pop(0) if self.delays_s[1:] else self.delays_s[0])
+            finally:
+                self.open -= 1
+        return await self._exchange(connection, method, request, *options)
+
+
+LOST = math.inf
+ONE_MEMBER = f"etcd://n1:{ETCD_PORT}"
+
+
 @simulate(seeds=1)
-async def test_a_slow_member_gets_more_time_until_it_is_fast_or_replaced(world: World) -> None:
-    """Each call takes 3.5 s. Until two calls have shown that, the attempts get 1, 2 and 4 s."""
+async def test_a_slow_read_succeeds_within_its_timeout(world: World) -> None:
+    """Each read takes 4.5 s of the timeout of 5 s. It is resent after 1 s and 3 s, and the first
+    attempt responds. Once two reads have shown how slow the member is, nothing is resent."""
+    start_service(world, ["n1"], etcd=True)
+    async with quorate.AsyncClient(ONE_MEMBER) as client:
+        await client.put("key", "value")
+        member = SlowMember(client, 4.5)
+        counts = []
+        for _ in range(3):
+            assert await client.get("key")
+            counts.append(member.sent - sum(counts))
+        assert counts == [3, 3, 1]
+        assert member.open == 0
 
-    async def respond(*_: object) -> None:
-        await asyncio.sleep(3.5)
 
-    async def attempts(*, is_repeatable: bool = True) -> int:
-        exchange.reset_mock()
-        deadline = asyncio.get_running_loop().time() + 60
-        request = schema.RangeRequest(key=b"key")
-        await channel.call(Method.RANGE, request, deadline, is_repeatable=is_repeatable)
-        return exchange.await_count
+@pytest.mark.parametrize(
+    ("delays_s", "takes_s"),
+    [([40, LOST], 40), ([LOST] * 5 + [0], 31)],
+    ids=["the first is slow", "all but the last are lost"],
+)
+@simulate(seeds=1)
+async def test_a_call_keeps_its_oldest_and_newest_attempts_open(
+    world: World, delays_s: list[float], takes_s: float
+) -> None:
+    """Attempts start after 0, 1, 3, 7, 15 and 31 s, which is two more than may be open."""
+    start_service(world, ["n1"], etcd=True)
+    async with quorate.AsyncClient(ONE_MEMBER) as client:
+        await client.put("key", "value")
+        member, began_at = SlowMember(client, *delays_s), world.now
+        assert await client.get("key", timeout=60)
+        assert takes_s <= world.now - began_at < takes_s + 1
+        assert (member.sent, member.most_open) == (6, ATTEMPTS_MAX)
 
-    def new_member() -> mock.Mock:
-        return mock.Mock(detector=FailureDetector(), downloading_at=0.0)
 
-    channel = Channel(EtcdUrl.parse("etcd://n1"))
-    connect = mock.AsyncMock(return_value=new_member())
-    exchange = mock.AsyncMock(side_effect=respond)
-    with mock.patch.multiple(channel, connect=connect, _exchange=exchange):
-        assert [await attempts() for _ in range(3)] == [3, 3, 1]
-        await asyncio.sleep(MEMORY_S + 1)
-        await attempts(is_repeatable=False)  # such a write may have waited for an election
-        assert [await attempts(), await attempts()] == [3, 1]
-        connect.return_value = new_member()
-        assert await attempts() == 3
+@pytest.mark.parametrize(
+    "delays_s", [[6], [LOST] * 5 + [0]], ids=["slow reads", "reads are lost for 9 s"]
+)
+@simulate(seeds=1)
+async def test_a_renewal_has_the_time_that_its_lease_has_left(
+    world: World, delays_s: list[float]
+) -> None:
+    """With a TTL of 20 s, a renewal has 11.3 s, although the client's timeout is 5 s. If its read
+    is lost, the sixth attempt starts after 9 s. If the delays kept doubling, it would be 31 s."""
+    start_service(world, ["n1"], etcd=True)
+    with standing_in_for_etcd():
+        async with quorate.AsyncClient(ONE_MEMBER) as client, client.lock("a", ttl=20) as lock:
+            await asyncio.sleep(2)
+            member = SlowMember(client, *delays_s)
+            await asyncio.sleep(40)
+            assert lock.held
+            member.delays_s = [0]
+
+
+@simulate(seeds=1)
+async def test_a_fast_keep_alive_does_not_hide_that_reads_are_slow(world: World) -> None:
+    """A renewal is a keep-alive, which is fast, and a read of 4.5 s. The first two reads are sent
+    three times each. If the keep-alives counted as round trips, so would the third be."""
+    start_service(world, ["n1"], etcd=True)
+    async with quorate.AsyncClient(ONE_MEMBER) as client:
+        await (lease := client.lease(60)).grant()
+        member = SlowMember(client, 4.5)
+        for _ in range(3):
+            await lease.keep_alive()
+        assert member.sent == 3 + 3 + 1
+
+
+@pytest.mark.parametrize(
+    ("error", "is_kept"), [(EtcdError.APPLY_IS_BEHIND, True), (EtcdError.TIMED_OUT, False)]
+)
+@simulate(seeds=1)
+async def test_a_member_that_is_behind_with_applying_is_kept(
+    world: World, error: EtcdError, is_kept: bool
+) -> None:
+    """Both errors begin with "request timed out". Only the plain one suggests a lost leader."""
+    start_service(world, ["n1"], etcd=True)
+    async with quorate.AsyncClient(ONE_MEMBER) as client:
+        await client.put("key", "value")
+        channel = channel_of(client)
+        connection, exchange, errors = channel.connection, channel._exchange, [error.error()]
+
+        async def fail_once(*arguments: Any) -> Any:
+            if errors:
+                raise errors.pop()
+            return await exchange(*arguments)
+
+        with mock.patch.object(channel, "_exchange", fail_once):
+            assert await client.get("key")
+        assert (channel.connection is connection) == is_kept
 
 
 @pytest.mark.parametrize(("timeout_s", "earliest_s", "latest_s"), [(8, 8, 8.1), (60, 15, 20)])

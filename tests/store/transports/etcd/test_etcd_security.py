@@ -11,9 +11,11 @@ from typing import Any
 import pytest
 
 import quorate
+from quorate import cli
 from quorate.client.async_client import core_of
 from quorate.store.config.addresses import redact
 from quorate.store.config.certificates import Authority
+from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.url import EtcdUrl
 from support.servers.etcd import Etcd
 from support.store.transports.etcd.tools import connect, run
@@ -144,3 +146,20 @@ async def test_a_watch_begins_after_the_token_of_the_shared_stream_was_replaced(
         await anext(new)
         revision = await client.put("plain/s", "")
         assert [(await anext(each)).revision for each in (old, new)] == [revision] * 2
+
+
+@pytest.mark.external
+def test_status_works_on_an_etcd_that_shows_its_status_only_to_root(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """Some versions deny the call Status to other users. Hash, which every version denies to them,
+    stands in for it here."""
+    monkeypatch.setattr(Method.STATUS, "path", "/etcdserverpb.Maintenance/Hash")
+    monkeypatch.setattr("quorate.admin.status.ETCD_TIMEOUT_S", 60)
+    with Etcd(auth=True) as etcd:
+        etcd.add_user("app", "secret", "quorate/")
+        assert cli.run(["status", "--endpoints", etcd.url_for("app:secret")]) == 0
+        output = capsys.readouterr()
+        assert "available" in output.out
+        assert "root" in output.err
+        assert cli.run(["status", "--endpoints", etcd.url_for("app:wrong")]) != 0

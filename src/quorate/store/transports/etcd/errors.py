@@ -32,7 +32,9 @@ _CODES = {
 _ADVICE = {
     EtcdError.TOO_MANY_OPERATIONS: (
         "too many operations in a transaction: etcd allows 128 comparisons, and 128 operations per "
-        "branch, of which the client may use one; split the transaction, or raise --max-txn-ops"
+        "branch, of which the client may use one. A nested transaction shares that limit with the "
+        "one around it, and with store_id, an `otherwise` that writes shares it with `then` and "
+        "the comparisons. Split the transaction, or raise --max-txn-ops"
     ),
     EtcdError.DUPLICATE_KEY: "on etcd, a transaction must not change a key more than once",
 }
@@ -75,8 +77,8 @@ def needs_login(error: GrpcError) -> bool:
 
 
 def is_busy(error: GrpcError) -> bool:
-    """Whether a call was rejected because the member is overloaded, and can be retried."""
-    return identify(error) is EtcdError.TOO_MANY_REQUESTS
+    """Whether a call failed because the member is overloaded or slow, rather than down."""
+    return identify(error) in (EtcdError.TOO_MANY_REQUESTS, EtcdError.APPLY_IS_BEHIND)
 
 
 def had_no_effect(error: GrpcError) -> bool:

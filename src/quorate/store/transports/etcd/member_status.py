@@ -6,7 +6,7 @@ import asyncio
 
 import msgspec
 
-from quorate.store.api.errors import ServiceError
+from quorate.store.api.errors import PermissionDenied, ServiceError
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.channel import Channel, Exchange
@@ -40,7 +40,20 @@ class MemberStatus(msgspec.Struct, frozen=True):
         return self.member == self.leader
 
 
-async def survey(url: EtcdUrl, timeout_s: float) -> dict[str, MemberStatus | ServiceError]:
+class HiddenStatus(msgspec.Struct, frozen=True):
+    """What is known of a member that shows its status only to root, as some versions do.
+
+    Attributes:
+        has_quorum: Whether the member has served a linearizable read.
+    """
+
+    has_quorum: bool
+
+
+Response = MemberStatus | HiddenStatus | ServiceError
+
+
+async def survey(url: EtcdUrl, timeout_s: float) -> dict[str, Response]:
     """Query the member at each address. Returns its status, or the error."""
     members = [msgspec.structs.replace(url, endpoints=(at,)) for at in url.endpoints]
     responses = await asyncio.gather(*(_ask(member, timeout_s) for member in members))
@@ -59,7 +72,7 @@ async def has_quorum(url: EtcdUrl, timeout_s: float) -> bool:
     return True
 
 
-async def _ask(member: EtcdUrl, timeout_s: float) -> MemberStatus | ServiceError:
+async def _ask(member: EtcdUrl, timeout_s: float) -> Response:
     async def greet(exchange: Exchange) -> None:  # the default probe needs a leader
         await exchange(Method.STATUS, schema.StatusRequest())
 
@@ -67,6 +80,8 @@ async def _ask(member: EtcdUrl, timeout_s: float) -> MemberStatus | ServiceError
     deadline = asyncio.get_running_loop().time() + timeout_s
     try:
         status = await channel.call(Method.STATUS, schema.StatusRequest(), deadline)
+    except PermissionDenied:
+        return HiddenStatus(await has_quorum(member, timeout_s))
     except ServiceError as error:
         return error
     finally:

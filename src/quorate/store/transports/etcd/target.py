@@ -37,6 +37,7 @@ class EtcdCluster(StoreTarget):
         HealthReason.REQUEST_REJECTED: "check etcd's members with `quorate status`",
     }
     has_queue_watches = False
+    has_slow_renewals = True
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
