@@ -251,7 +251,7 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
     hosts = [f"127.0.0.1:{port}", f"127.0.0.1:{port + 1}"]
     assert quorate(["restore", backup, str(cluster), *hosts]) == 0
     with LocalCluster(cluster) as restored, restored.client(timeout=HANG_S) as client:
-        assert {item.key: item.value for item in client.range("")} == items
+        assert {item.key: item.value for item in client.range()} == items
         with client.lock("invoices") as lock:
             assert lock.token > token
             assert lock.lineage == lineage

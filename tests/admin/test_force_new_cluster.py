@@ -101,7 +101,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
     assert contents(disk) == before
     assert run(["restore", str(tmp_path / "backup"), str(saved)]) == 0
     with Client(saved, timeout=HANG_S) as client:
-        assert {*acknowledged} <= {item.key.decode() for item in client.range("")}
+        assert {*acknowledged} <= {item.key.decode() for item in client.range()}
 
 
 def disk(directory: Path, actor: Actor, cluster: str = "c") -> Path:

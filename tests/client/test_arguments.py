@@ -72,10 +72,11 @@ async def call(function: Callable[..., Any], changed: str, value: object) -> Non
     for name, parameter in inspect.signature(function).parameters.items():
         argument = value if name == changed else good.get(name, "1")
         if parameter.kind is parameter.VAR_POSITIONAL:
-            positional.append(argument)
+            if name == changed or name != "bounds":
+                positional += [argument] * (2 if name == "bounds" else 1)
         elif name == changed or parameter.default is parameter.empty:
             named[name] = argument
-    if function.__name__ == "delete_range" and changed not in ("start", "end", "prefix"):
+    if function.__name__ == "delete_range" and changed not in ("bounds", "start", "end", "prefix"):
         named["prefix"] = "a"
     result = function(*positional, **named)
     if inspect.isawaitable(result):

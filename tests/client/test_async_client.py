@@ -102,7 +102,7 @@ LONG = "x" * 5_000_000
         lambda client: client.put("quorate/locks/a/1", ""),
         lambda client: client.compare_and_set("a", LONG, ""),
         lambda client: client.get(LONG),
-        lambda client: client.range(LONG),
+        lambda client: client.range(start=LONG),
         lambda client: client.range("", LONG),
         lambda client: client.range(limit=1.5),
         lambda client: anext(client.watch(LONG)),

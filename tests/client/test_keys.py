@@ -247,3 +247,79 @@ async def test_a_number_that_cannot_be_sent_fails_only_its_own_call(world: World
         with pytest.raises(quorate.InvalidValue, match="lease"):
             await client.put("key", "", lease=1 << 64)
         assert await other
+
+
+@simulate(seeds=1)
+async def test_one_key_alone_is_not_a_range(world: World) -> None:
+    """`watch("b/")` takes a prefix, so a lone key must not silently be taken for a start."""
+    start_service(world)
+    async with AsyncClient() as client:
+        for key in ("a", "b/1", "c"):
+            await client.put(key, key)
+        for call in client.range, client.count, client.delete_range:
+            with pytest.raises(quorate.InvalidType, match="prefix='b/'"):
+                await call("b/")
+        for mistake in (
+            lambda: KeyRange("b/"),
+            lambda: KeyRange("a", "b", "c"),
+            lambda: KeyRange("a", "b", end="c"),
+            lambda: KeyRange("a", start="b"),
+            lambda: KeyRange(prefix=None).delete(),
+            lambda: KeyRange("", "").delete(),
+        ):
+            with pytest.raises(quorate.InvalidType):
+                mistake()
+        assert keys_of(await client.range(start="b/")) == ["b/1", "c"]
+        assert keys_of(await client.range("b/", "")) == ["b/1", "c"]
+        assert keys_of(await client.range("a", end="c")) == ["a", "b/1"]
+
+
+@simulate(seeds=1)
+async def test_a_deletion_spares_reserved_keys_unless_it_begins_among_them(world: World) -> None:
+    """The plain keys lie on both sides of `quorate/`, and a proposal lies among the reserved."""
+    start_service(world)
+    plain = ["a", "q1", "quorate0", "y"]
+    async with AsyncClient() as client:
+        await client.propose("leader", "ada")
+        for arguments, deleted in [
+            ({"prefix": ""}, plain),
+            ({"prefix": "q"}, plain[1:3]),
+            ({"start": "a", "end": "z"}, plain),
+            ({"end": "quorate/z"}, plain[:2]),
+            ({"start": "b", "limit": 2}, plain[1:3]),  # one key from each side
+            ({"start": "a", "limit": 1}, plain[:1]),
+            ({"start": "q2", "limit": 1}, plain[2:3]),
+        ]:
+            await client.txn(then=[Key(key).put("") for key in plain])
+            assert await client.delete_range(**arguments) == len(deleted)
+            left = keys_of(await client.range())
+            assert [key for key in plain if key not in left] == deleted
+            assert await client.count(prefix="quorate/") == 1
+
+        await client.txn(then=[Key(key).put("") for key in plain])
+        clear = nested_txn(
+            Key("a").version == 0, otherwise=[KeyRange("a", "z").delete(previous=True)]
+        )
+        inner, count = (await client.txn(then=[clear, KeyRange(prefix="").count()])).results
+        [deletion] = inner.results
+        assert (deletion.deleted, keys_of(deletion.previous), count.count) == (4, plain, 1)
+        assert not (await client.txn(then=[KeyRange("a", "z").delete()])).results[0]
+        assert await client.delete_range(prefix="quorate/") == 1
+
+
+@simulate(seeds=1)
+async def test_a_transaction_is_true_only_if_its_conditions_held(world: World) -> None:
+    """Two users claim one name with `if client.txn(…):`, and only the first gets it."""
+    start_service(world)
+    async with AsyncClient() as client:
+        name = Key("names/ada")
+        claims = [await client.txn(name.version == 0, then=[name.put(user)]) for user in "12"]
+    assert list(map(bool, claims)) == [True, False]
+
+
+@pytest.mark.parametrize("read", [Key("a").get, KeyRange(prefix="a").get, KeyRange().count])
+def test_revision_zero_is_rejected(read: Any) -> None:
+    """A user of etcd means the latest revision by 0, but would read an empty store."""
+    with pytest.raises(quorate.InvalidValue, match="revision"):
+        read(revision=0)
+    assert read(revision=1).revision == 1

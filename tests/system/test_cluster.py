@@ -133,7 +133,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalC
         cluster.crash(node)
     cluster.start()
     with Client(cluster.endpoints, timeout=HANG_S) as client:
-        assert [int(item.value) for item in client.range("k")] == list(range(100))
+        assert [int(item.value) for item in client.range(start="k")] == list(range(100))
 
 
 def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one(

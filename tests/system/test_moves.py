@@ -222,7 +222,7 @@ def test_embedded_replicas_resume_on_copies_of_their_directories(tmp_path: Path)
         hosts.stop()
         move(hosts.state)
         client, *_ = [hosts.client(index) for index in range(3)]
-        assert [item.value for item in client.range("colour")] == [b"green"]
+        assert [item.value for item in client.range(start="colour")] == [b"green"]
         assert client.info().store_id > former_id
 
 
@@ -241,7 +241,7 @@ def test_the_originals_resume_after_a_move_was_abandoned(tmp_path: Path) -> None
             shutil.rmtree(tmp_path / name)
             (tmp_path / f"{name}-original").rename(tmp_path / name)
         cluster.start()
-        assert [item.value for item in client.range("colour")] == [b"green"]
+        assert [item.value for item in client.range(start="colour")] == [b"green"]
 
 
 def test_a_move_that_loses_a_volume_is_recovered_from_the_other_copies(tmp_path: Path) -> None:
@@ -260,4 +260,4 @@ def test_a_move_that_loses_a_volume_is_recovered_from_the_other_copies(tmp_path:
     assert run(["backup", str(tmp_path / "saved"), *survivors]) == 0
     assert run(["restore", str(tmp_path / "saved"), str(tmp_path / "cluster")]) == 0
     with LocalCluster(tmp_path / "cluster") as cluster, cluster.client(timeout=HANG_S) as client:
-        assert [item.value for item in client.range("colour")] == [b"green"]
+        assert [item.value for item in client.range(start="colour")] == [b"green"]

@@ -116,7 +116,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
             cluster.crash(node)
         cluster.start()
         with Client(str(cluster.cluster_file), timeout=PATIENT_S) as client:
-            assert [int(item.value) for item in client.range("k")] == list(range(count))
+            assert [int(item.value) for item in client.range(start="k")] == list(range(count))
 
 
 @pytest.mark.slow

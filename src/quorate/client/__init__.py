@@ -4,6 +4,7 @@ Read `async_client` first.
 
 - `async_*` is the asyncio API. It checks arguments, builds commands with `operations`, and leaves
   everything else to `recipes`.
+- `deletions` keeps Quorate's own keys out of the ranges that a program deletes.
 - `housekeeping` schedules the reclamation of space, and finishes open copies when a client closes.
 - `blocking` wraps that API for programs without an event loop.
 

@@ -164,12 +164,29 @@ def test_named_data_is_deleted_only_with_confirmation(
     key = f"quorate/{kind}/shop%2Fbank/log/head"
     client.put(key, "")
     client.put("shop/colour", "")
-    for prefix in "", "q", f"quorate/{kind}/", f"quorate/{kind}/shop":
+    for prefix in "", "quorate/", f"quorate/{kind}/", f"quorate/{kind}/shop":
         assert run(["del", "--prefix", prefix]) == BAD_ARGUMENTS
         assert "--yes" in capsys.readouterr().err
     assert run(["del", key]) == BAD_ARGUMENTS
     assert client.get("shop/colour") is not None
-    assert run(["del", "--prefix", "", "--namespace", "shop"]) == 0  # covers only plain keys
+    assert run(["del", "--prefix", "", "--namespace", "shop", "--yes"]) == 0  # only plain keys
     assert client.get(key) is not None
-    assert run(["del", "--prefix", "q", "--yes"]) == 0
+    assert run(["del", "--prefix", "quorate/", "--yes"]) == 0
     assert client.get(key) is None
+
+
+def test_an_empty_prefix_needs_confirmation_and_spares_reserved_keys(client: Client) -> None:
+    """`quorate del "$PREFIX" --prefix` with an unset variable must not empty the store."""
+    client.put("colour", "green")
+    client.propose("leader", "ada")
+    assert run(["del", "--prefix", ""]) == BAD_ARGUMENTS
+    assert client.get("colour") is not None
+    assert run(["del", "--prefix", "", "--yes"]) == 0
+    assert (client.get("colour"), client.propose("leader", "bob")) == (None, "ada")
+
+
+def test_a_range_needs_more_than_one_key(client: Client) -> None:
+    """A lone key could be a prefix or a start, and revision 0 is not the latest revision."""
+    client.put("colour", "green")
+    assert run(["range", "c"]) == run(["get", "colour", "--revision", "0"]) == BAD_ARGUMENTS
+    assert run(["range", "c", ""]) == run(["range", "c", "--prefix"]) == run(["range"]) == 0

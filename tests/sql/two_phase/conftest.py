@@ -35,7 +35,7 @@ def accounts(
     postgres, mariadb = databases
     with contextlib.ExitStack() as stack:
         client = stack.enter_context(quorate.Client(store.endpoints, timeout=HANG_S))
-        client.delete_range(prefix="")
+        client.delete_range(prefix="quorate/")
         accounts = Accounts(postgres, mariadb, client, stack)
         yield accounts
     left = accounts.prepared()

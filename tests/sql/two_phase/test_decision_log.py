@@ -26,7 +26,7 @@ from support.waiting import HANG_S
 @pytest.fixture
 def decisions(store: quorate.LocalCluster) -> Iterator[DecisionLog]:
     with store.client(timeout=HANG_S) as client:
-        client.delete_range(prefix="")
+        client.delete_range(prefix="quorate/")
         yield DecisionLog(client, HANG_S)
 
 

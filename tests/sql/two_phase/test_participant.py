@@ -115,7 +115,7 @@ class AsyncLedger(AsyncParticipant[list[int]]):
 def client(store: LocalCluster, monkeypatch: pytest.MonkeyPatch) -> Iterator[Client]:
     monkeypatch.setenv("QUORATE", store.endpoints[0])
     with Client(timeout=HANG_S) as client:
-        client.delete_range(prefix="")
+        client.delete_range(prefix="quorate/")
         yield client
 
 

@@ -22,7 +22,8 @@ from quorate.store.api import messages
 from quorate.store.api.errors import outcome_of
 from quorate.store.api.items import Item
 from quorate.store.api.results import WriteResult
-from quorate.store.transports.namespaces import KeyMapping, _then
+from quorate.store.transports.namespaces import KeyMapping
+from quorate.store.transports.translated_results import translated_result
 from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS
 from system.test_users import start_secured
@@ -80,10 +81,10 @@ def test_cancellation_and_a_late_result_pass_through_the_translation() -> None:
 
     async def main() -> None:
         cancelled, failed = asyncio.Future(), asyncio.Future()
-        _then(cancelled, KeyMapping("a").result_from_store).cancel()
+        translated_result(cancelled, KeyMapping("a").result_from_store).cancel()
         failed.set_exception(OutcomeUnknown("no response", resolve))
         with pytest.raises(OutcomeUnknown) as caught:
-            await _then(failed, KeyMapping("a").result_from_store)
+            await translated_result(failed, KeyMapping("a").result_from_store)
         assert (await outcome_of(caught.value, None)).previous[0].key == b"key"
         assert cancelled.cancelled()
 

@@ -18,10 +18,8 @@ Source: the package `client/v3/namespace` of etcd.
 from __future__ import annotations
 
 import asyncio
-import functools
 import os
 import re
-from collections.abc import Callable
 from typing import Any, TypeVar
 from urllib.parse import quote
 
@@ -31,18 +29,17 @@ from msgspec.structs import replace
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.store.api import messages
-from quorate.store.api.errors import OutcomeUnknown, outcome_of
 from quorate.store.api.items import Item, KeyEvent
 from quorate.store.api.results import RangeResult, WriteResult
 from quorate.store.api.values import as_str, prefix_end, qualified_name
 from quorate.store.transports.start_wait import StartWait
+from quorate.store.transports.translated_results import translated_result
 from quorate.store.transports.transport import ClientTransport
 from quorate.store.transports.watch import WatchBuffer, WatchSpec
 
 NAMESPACE_VARIABLE = "QUORATE_NAMESPACE"
 
 Request = TypeVar("Request")
-T = TypeVar("T")
 
 
 def checked_namespace(namespace: str, source: str = "namespace") -> str:
@@ -203,13 +200,15 @@ class NamespacedTransport(ClientTransport):
         if translated is command:  # no keys, as in the renewal of a lease
             return self._transport.write(command, timeout_s)
         messages.validate(translated)  # the prefix counts towards the limits
-        return _then(self._transport.write(translated, timeout_s), self._keys.result_from_store)
+        return translated_result(
+            self._transport.write(translated, timeout_s), self._keys.result_from_store
+        )
 
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
         request = self._keys.request_to_store(request)
         if isinstance(request, messages.Range):
             messages.validate(request)
-            return _then(self._transport.read(request, timeout_s), self._page)
+            return translated_result(self._transport.read(request, timeout_s), self._page)
         if isinstance(request, messages.Get):
             messages.validate_bound(len(request.key))
         return self._transport.read(request, timeout_s)
@@ -253,39 +252,3 @@ class NamespacedTransport(ClientTransport):
 
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         await self._transport.catch_up(watch, timeout_s)
-
-
-def _then(source: asyncio.Future[Any], translate: Callable[[Any], T]) -> asyncio.Future[T]:
-    """Return a future for the translated result of `source`. Cancelling it cancels `source`."""
-    target: asyncio.Future[T] = source.get_loop().create_future()
-
-    def finish(_: object) -> None:
-        if source.cancelled():
-            target.cancel()
-            return
-        error = source.exception()
-        if target.done():
-            return
-        if isinstance(error, OutcomeUnknown):  # `resolve` returns keys, too
-            error = OutcomeUnknown(str(error), functools.partial(_resolve, error, translate))
-        if error is not None:
-            target.set_exception(error)
-            return
-        try:
-            target.set_result(translate(source.result()))
-        except Exception as malformed:  # otherwise the caller would wait forever
-            target.set_exception(malformed)
-
-    source.add_done_callback(finish)
-    target.add_done_callback(lambda _: source.cancel())
-    return target
-
-
-async def _resolve(
-    error: OutcomeUnknown, translate: Callable[[Any], Any], timeout_s: float | None
-) -> WriteResult | None:
-    try:
-        result = await outcome_of(error, timeout_s)
-    except OutcomeUnknown as again:
-        raise OutcomeUnknown(str(again), functools.partial(_resolve, again, translate)) from None
-    return None if result is None else translate(result)

@@ -32,7 +32,7 @@ def test_reads_are_not_ordered() -> None:
         machine = cluster.replicator("n1").machine
         before = machine.slot
         assert await value_of(client, "k") == b"v"
-        items = await client.range("k")
+        items = await client.range(start="k")
         assert ([item.value for item in items], items.revision) == ([b"v"], revision)
         assert (await client.info()).revision == revision
         await asyncio.sleep(0.1)
@@ -69,7 +69,7 @@ async def read_own_writes(world: World, cluster: SimulatedCluster, client: Async
     for value in (b"1", b"2", b"3"):
         revision = await client.put("k", value)
         assert await value_of(client, "k") == value
-        assert (await client.range("k")).revision == revision
+        assert (await client.range(start="k")).revision == revision
 
 
 async def read_while_n4_is_stale(

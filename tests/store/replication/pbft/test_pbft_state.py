@@ -177,7 +177,7 @@ async def outages(scene: Scene) -> None:
             scene.world.host(name).lose_power()
         for name in NAMES:
             await scene.restart(name)
-        assert len(await scene.client.range("k")) == written
+        assert len(await scene.client.range(start="k")) == written
 
 
 @pytest.mark.parametrize(
