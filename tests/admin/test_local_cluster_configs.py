@@ -59,7 +59,7 @@ def test_signatures_are_not_silently_left_out(tmp_path: Path) -> None:
     assert not [*tmp_path.iterdir()]
     (n1, *_) = prepare(tmp_path, 3, 0, None, signed=False)
     n1.with_suffix(".log").touch()  # it has run
-    with pytest.raises(UsageError, match="--signed False"):
+    with pytest.raises(UsageError, match="without --signed"):
         prepare(tmp_path, 3, 0, None, signed=True)
 
 

@@ -44,7 +44,7 @@ def test_up_serves_a_cluster_and_its_dashboard_until_ctrl_c(directory: Path) -> 
     with running(directory, *QUORATE, "up", "--port", "0") as up:
         up.wait_for("Press Ctrl-C")
         replicas = with_descendants(up.process.pid)
-        with Client(up.wait_for(r"[\w.]+:\d+(,[\w.]+:\d+)+"), timeout=HANG_S) as client:
+        with Client(directory / "quorate-data" / "connection", timeout=HANG_S) as client:
             client.put("colour", "green")
         assert b"<html" in page_at(up.wait_for(f"(?<=Dashboard: ){URL}"))
         assert up.press_ctrl_c() == 0, up.output

@@ -161,6 +161,7 @@ def plain() -> None:
     assert "--seeds" in run("simulate", "paxos", "--seeds", "many", code=254)
     for extra, command in [
         ("server", "init host1 host2 host3"),
+        ("server", "up --dir private"),
         ("server", "ui --endpoints ./folder"),
         ("byzantine", "up --protocol pbft --dir liars"),
         ("etcd", "up --etcd --dir etcd"),

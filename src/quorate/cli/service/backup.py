@@ -256,6 +256,7 @@ def restore_command(
         )
 
     if embedded:
+        terminal.keep_stdout_private()
         hosts = split_endpoints(" ".join([destination, *(hosts or [])]))
         connection = init_embedded(hosts, directory=directory, insecure=insecure, protocol=protocol)
         return _restore_embedded(file, connection)

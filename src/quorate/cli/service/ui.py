@@ -33,6 +33,7 @@ def ui_command(
     """
     from quorate.admin.dashboard.server import DashboardServer  # --help needs no aiohttp
 
+    terminal.keep_stdout_private()
     where = require_store(endpoints).with_access(endpoints, StoreAccess.WATCH)
     with (
         DashboardServer(where, namespace=namespace, port=port, timeout=timeout) as server,

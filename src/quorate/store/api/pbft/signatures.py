@@ -57,7 +57,9 @@ def require_cryptography() -> None:
     try:
         import cryptography  # noqa: F401
     except ImportError as error:
-        raise UsageError("PBFT requires cryptography: pip install 'quorate[byzantine]'") from error
+        raise UsageError(
+            "PBFT and tokens require cryptography: pip install 'quorate[byzantine]'"
+        ) from error
 
 
 def _load(private: str) -> Ed25519PrivateKey:

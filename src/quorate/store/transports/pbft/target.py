@@ -21,8 +21,8 @@ class PbftCluster(NativeTarget):
     """Replicas that run PBFT. A client accepts only results on which enough replicas agree.
 
     A cluster from `quorate init` has an operator key, which signs its configuration and lets a
-    client verify which replica sent a status report. A local cluster from `quorate up` has none,
-    so its status reports are collected like those of a Paxos cluster.
+    client verify which replica sent a status report. In a cluster without such a key,
+    status reports are collected like those of a Paxos cluster.
     """
 
     has_queue_watches = False  # a client would have to collect matching responses from a quorum
