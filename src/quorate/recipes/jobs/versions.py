@@ -12,6 +12,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import math
 from collections.abc import Callable
 from typing import NamedTuple
 
@@ -19,6 +20,7 @@ import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
+from quorate.recipes.jobs.name_clash import describe_clash
 from quorate.recipes.jobs.repository import JobRepository, decode_state
 from quorate.recipes.jobs.roster import Roster, Version
 from quorate.recipes.jobs.state import POSTPONED_REMEDY, Definition, JobState
@@ -75,6 +77,17 @@ class JobVersions:
         """Whether the live workers with this worker's definition have different source code."""
         peers = [version for version in self._live() if version.definition == self._mine.definition]
         return len({peer.source_checksum for peer in peers} - {0}) > 1
+
+    def clash_with_earlier_program(self) -> str | None:
+        """Describe the clash, if another program's live workers defined the job before this one."""
+        # Two programs that start together do not see each other before they register. The store
+        # orders their records, so both then agree on which one came second.
+        mine = self._revisions.get(self._my_key, math.inf)
+        for key, version in self._versions.items():
+            is_earlier = self._revisions[key] < mine and self._roster.workers_of(version)
+            if is_earlier and (clash := describe_clash([version.module, self._mine.module])):
+                return clash
+        return None
 
     def peers(self) -> set[str]:
         """The ids of the live workers that have this worker's definition."""
