@@ -152,6 +152,41 @@ def test_a_singleton_that_runs_again_is_not_shown_as_failing(
         expect(row.locator(".badge")).to_have_text(["running"])
 
 
+def test_a_job_that_is_being_retried_shows_its_attempt_and_its_error(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    """The backoff outlasts the test, so the run stays between its first and second attempt."""
+
+    @root.every(10**9, name="sync", backoff=3600, ttl=HANG_S, run_at_start=True)
+    def sync() -> None:
+        raise ConnectionError("the warehouse is down")
+
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job=sync]")
+        expect(row.locator(".badge")).to_have_text(["retrying"])
+        expect(row).to_contain_text("attempt 1 of 8 failed")
+        expect(row).to_contain_text("ConnectionError: the warehouse is down")
+
+
+def test_a_user_who_cannot_see_the_workers_is_told_so(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    """The program's workers register below its first job, "hr/b", which this user cannot read."""
+    with cluster.client(timeout=HANG_S) as program:
+        for name in "sales/a", "hr/b":
+            program.cron("0 0 29 2 *", name=name, ttl=HANG_S)(lambda: None)
+        program.start()
+        wait_until(lambda: any(job.name == "sales/a" for job in root.jobs.list()))
+    root.users.set_role("sales", lock=["sales/*"])
+    root.users.set("sam", roles=["sales"])
+    token = root.users.create_token("sam")
+    where = re.sub("//.*@", f"//{token.secret}@", cluster.connection_string)
+    for address, state in (where, "workers unknown"), (cluster.connection_string, "no worker"):
+        with dashboard(browser, address) as page:
+            expect(page.locator("[data-job='sales/a'] .badge")).to_have_text([state])
+
+
 def test_a_namespace_is_named_and_shown_alone(
     browser: Browser, cluster: LocalCluster, root: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

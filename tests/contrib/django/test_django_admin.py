@@ -100,6 +100,15 @@ class Pages(TestCase):
         assert browser.post(LIST, PAUSE).status_code == 403
         self.assert_unchanged()
 
+    def test_a_row_says_that_a_job_is_retried_and_that_its_workers_are_unknown(self):
+        retried = {"retrying": True, "attempt": 3, "error": "OSError: <full>"}
+        job = replace(client.jobs.list()[0], workers=None, **retried)
+        with mock.patch.object(quorate.Jobs, "list", return_value=[job]):
+            page = self.log_in("view_job").get(LIST)
+        for text in "attempt 3 of 8 failed", "OSError: &lt;full&gt;", "workers unknown":
+            self.assertContains(page, text)
+        self.assertNotContains(page, "idle")
+
     def test_a_change_needs_post_a_csrf_token_and_a_known_action(self):
         forger = self.log_in("change_job", enforce_csrf_checks=True)
         assert forger.post(LIST, PAUSE).status_code == 403
@@ -194,7 +203,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.essential
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
-    assert "Ran 10 tests" in manage(tmp_path, "test")
+    assert "Ran 11 tests" in manage(tmp_path, "test")
 
 
 def test_an_operator_runs_pauses_and_resumes_jobs(

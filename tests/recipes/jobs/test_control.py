@@ -224,3 +224,22 @@ async def test_an_operator_whose_clock_is_ahead_skips_no_future_times(world: Wor
     world.host("laptop").clocks.jump(3600)
     await world.host("laptop").run(pause)
     assert await operator.jobs.runs("report") == []
+
+
+@simulate(seeds=1)
+async def test_a_pause_and_a_broken_lock_stop_a_triggered_run_until_it_is_resumed(
+    world: World,
+) -> None:
+    office = Office(world, lambda run: asyncio.Event().wait())
+    office.hire("w1", "w2", period_s=10**9)
+    jobs = office.operator.jobs
+    await eventually(jobs.list)
+    await jobs.trigger("report")
+    await eventually(lambda: office.started)
+    await jobs.pause("report")
+    await office.operator.break_lock("report")
+    await asyncio.sleep(20)
+    assert [attempt for _, attempt in office.started] == [1]
+    await jobs.resume("report")
+    await eventually(lambda: len(office.started) == 2)
+    assert office.started[1] == (office.times[0], 2)

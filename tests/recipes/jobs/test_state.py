@@ -52,7 +52,7 @@ def test_each_time_is_queued_or_skipped_once() -> None:
         state.collect(now)
     assert (queued(state), sorted(skipped(state))) == ([60, 70], [(10, 1), (20, 2), (40, 2)])
     last_times = [it.last_scheduled and it.last_scheduled.timestamp() for it in state.new_records]
-    assert last_times == [None, 50, 30]
+    assert last_times == [None, 30, 50]
 
 
 def test_a_record_does_not_span_times_that_a_pause_has_skipped() -> None:
@@ -277,3 +277,44 @@ def test_only_a_new_start_of_a_scheduled_job_counts_as_a_postponement() -> None:
     for count in (1, 2):
         state.redefine(every(1000, start=2000 * count), 3, 2)
         assert state.postponements == count
+
+
+def test_a_pause_suspends_earlier_triggers_but_not_later_ones() -> None:
+    """The run of "first" has started, and "second" waits behind it, when the job is paused."""
+    state = job(interval_s=1000)
+    state.trigger("first", 1)
+    state.begin(state.runs[0], Attempt(5, "worker", 1))
+    state.trigger("second", 2)
+    first, second = state.runs
+    state.set_paused(True, 3)
+    assert state.next_run() is None
+    state.trigger("third", 4)  # it shares the run that has not started
+    assert state.next_run() is second
+    state.set_paused(True, 5)  # a second pause stops that run, too
+    assert state.next_run() is None
+    state.set_paused(False, 6)
+    assert state.next_run() is first
+
+
+@pytest.mark.parametrize("situation", ["no worker", "running", "ended late", "ended in time"])
+def test_a_skipped_time_gets_only_the_reason_that_applies(situation: str) -> None:
+    """The run for 10 starts at 11, if at all. At 35, the time 20 is skipped in favour of 30."""
+    state = job()
+    if situation != "no worker":
+        run = begun(state)
+    if situation.startswith("ended"):
+        state.finish(run, RunOutcome.DONE, "", 34 if situation == "ended late" else 12)
+    state.collect(35)
+    (reason,) = (it.reason for it in state.new_records if it.outcome is RunOutcome.SKIPPED)
+    was_busy = situation in ("running", "ended late")
+    assert ("earlier run" in reason, "no worker" in reason) == (was_busy, not was_busy)
+
+
+def test_a_takeover_says_why_the_run_is_retried_unless_the_worker_was_shut_down() -> None:
+    for is_graceful in False, True:
+        state = job(attempts=3)
+        run = begun(state)
+        if is_graceful:
+            state.refund(run)
+        state.begin(run, Attempt(6, "another", 12))
+        assert bool(run.error) != is_graceful

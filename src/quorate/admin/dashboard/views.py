@@ -18,6 +18,7 @@ from quorate.client.async_client import AsyncClient, core_of
 from quorate.client.async_jobs import AsyncJobs
 from quorate.errors import UsageError
 from quorate.recipes.jobs.control import JobControl
+from quorate.recipes.jobs.summary import summarize
 from quorate.recipes.locks.lock_queue import QueueEntry
 from quorate.recipes.objects.maintenance.control import state_preview
 from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, ExaminationAborted
@@ -67,7 +68,12 @@ async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
         return me.admin or any(NamePattern.parse(pattern).matches(name) for pattern in me.lock)
 
     return [
-        {"status": status, "runs": runs, "may_control": may_control(status.name)}
+        {
+            "status": status,
+            "summary": summarize(status),
+            "runs": runs,
+            "may_control": may_control(status.name),
+        }
         for status, runs in histories
     ]
 

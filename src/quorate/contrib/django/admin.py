@@ -19,6 +19,7 @@ from quorate.client.blocking.client import async_client_of
 from quorate.contrib.django import client
 from quorate.contrib.django.models import DeadMessage, Job
 from quorate.errors import QuorateError
+from quorate.recipes.jobs.summary import summarize
 from quorate.sql.connection import SqlConnection, adapt, run_blocking
 from quorate.sql.outbox.catalog import count_dead, display_name
 from quorate.sql.outbox.outbox import relayed_aliases
@@ -88,7 +89,7 @@ class JobAdmin(admin.ModelAdmin):
         context = {
             **self.admin_site.each_context(request),
             **data,
-            "rows": [(job, self._url_of(job.name)) for job in data["jobs"]],
+            "rows": [(job, summarize(job), self._url_of(job.name)) for job in data["jobs"]],
             "title": title,
             "opts": self.opts,
             "may_change": self.has_change_permission(request),

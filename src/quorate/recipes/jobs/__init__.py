@@ -25,7 +25,7 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `monitor`, `job_health` | notice and explain that a job is not running |
 | `shutdown`, `signals` | the grace period, and SIGTERM and Ctrl-C |
 | `reloaders` | keeps jobs out of the watcher process of a development server |
-| `control`, `status` | what operators can do and see |
+| `control`, `status`, `summary` | what operators can do and see |
 
 Invariants:
 

@@ -43,7 +43,8 @@ LEAP_MAX_S = 60.0
 JITTER_MAX_S = DAY_S
 REASON_MAX = 500
 
-MISSED = "missed: no worker was available, or an earlier run had not finished"
+NO_WORKER = "missed: no worker was available"
+STILL_RUNNING = "missed: an earlier run had not finished"
 PAUSED = "the job was paused"
 WORKER_LOST = "the worker died or lost the lock"
 POSTPONED_REMEDY = (
@@ -130,6 +131,8 @@ class DueRun(msgspec.Struct, omit_defaults=True):
         attempts: The number of attempts used. An attempt is counted before it starts.
         attempt: The attempt that is running, or whose worker was lost.
         is_refunded: Whether that attempt was subtracted from `attempts` at a graceful shutdown.
+        error: Why the latest attempt that has ended has failed; empty if none has.
+        is_suspended: Whether the job was paused after an operator had triggered this run.
     """
 
     scheduled: float
@@ -139,6 +142,8 @@ class DueRun(msgspec.Struct, omit_defaults=True):
     attempts: int = 0
     attempt: Attempt | None = None
     is_refunded: bool = False
+    error: str = ""
+    is_suspended: bool = False
 
     @property
     def may_be_skipped(self) -> bool:
@@ -179,6 +184,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         postponements: How often a new `start_at` has postponed the next run since the last
             scheduled time.
         last_ended: When the last run that was started got its outcome.
+        last_error: Why that run has failed; empty if it has not. Its record may have left the ring.
     """
 
     name: str
@@ -202,6 +208,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     is_held: bool = False
     postponements: int = 0
     last_ended: float = 0.0
+    last_error: str = ""
 
     @property
     def schedule(self) -> Schedule:
@@ -251,9 +258,13 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.cursor = max(self.cursor, now)
 
     def set_paused(self, is_paused: bool, now: float) -> None:
-        """Pause or resume the job. The change affects only scheduled times after `now`."""
+        """Pause or resume the job. Scheduled times up to `now` are not skipped because of that."""
         self.collect(now)
         self.is_paused = is_paused
+        # A trigger overrides a pause, but only one that came before it. Otherwise nothing could
+        # stop a run that was triggered by mistake: after a broken lock, it would start again.
+        for run in self.runs:
+            run.is_suspended = is_paused and bool(run.trigger)
 
     def trigger(self, trigger: str, now: float) -> None:
         """Request a run now, unless a triggered run is already waiting."""
@@ -265,7 +276,9 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.retry_at = 0.0
         if self.definition.kind is JobKind.SINGLETON:
             self.is_restart_due = True
-        elif not any(run.trigger and run.started is None for run in self.runs):
+        elif waiting := [run for run in self.runs if run.trigger and run.started is None]:
+            waiting[0].is_suspended = False
+        else:
             self.runs.append(DueRun(float(math.floor(now)), trigger))
 
     def request_at_start(self, worker_started: float, now: float) -> None:
@@ -296,6 +309,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
             self._rewind(now)
         self._pass_over_covered(now)
         self._collect_until(now, now)
+        # The times that were waiting in the queue are skipped last, but they are the oldest.
+        self.new_records.sort(key=lambda record: record.scheduled)
 
     def _collect_until(self, until: float, now: float) -> None:
         schedule = self.schedule
@@ -307,7 +322,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if len(latest) > keep:
             last_skipped = latest.pop(0)
             skipped = times_between(schedule, self.cursor, last_skipped)
-            self._skip(skipped, last_skipped, PAUSED if self.is_paused else MISSED, now)
+            reason = PAUSED if self.is_paused else self._why_missed(last_skipped)
+            self._skip(skipped, last_skipped, reason, now)
             self.cursor = last_skipped
             self.streak_start = latest[0] if latest else last_skipped
         if latest:
@@ -317,7 +333,13 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     def _limit_backlog(self, keep: int, now: float) -> None:
         """Skip all but the latest `keep` of the times that are waiting."""
-        self._skip_runs([run for run in self.runs if run.may_be_skipped][:-keep], MISSED, now)
+        if surplus := [run for run in self.runs if run.may_be_skipped][:-keep]:
+            self._skip_runs(surplus, self._why_missed(surplus[-1].scheduled), now)
+
+    def _why_missed(self, scheduled: float) -> str:
+        started = (run.started for run in self.runs if run.started is not None)
+        was_busy = self.last_ended > scheduled or min(started, default=math.inf) <= scheduled
+        return STILL_RUNNING if was_busy else NO_WORKER
 
     def skip_late_runs(self, now: float) -> None:
         """Skip the times whose first attempt would start later than `max_delay` allows."""
@@ -390,8 +412,9 @@ class JobState(msgspec.Struct, omit_defaults=True):
         )
 
     def next_run(self) -> DueRun | None:
-        """The run to execute next. While the job is paused, only triggered runs are executed."""
-        return next((run for run in self.runs if run.trigger or not self.is_paused), None)
+        """The run to execute next. A paused job executes only the runs triggered since then."""
+        exempt = (run for run in self.runs if run.trigger and not run.is_suspended)
+        return next(exempt if self.is_paused else iter(self.runs), None)
 
     def run_of(self, token: int) -> DueRun | None:
         """The run whose attempt has this token; None if it has ended or was taken over."""
@@ -413,6 +436,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         # take the run over and die.
         if run.started is None:
             run.started = attempt.started
+        if run.attempt is not None and not run.is_refunded:
+            run.error = WORKER_LOST
         run.attempts += 1
         run.attempt = attempt
         run.is_refunded = False
@@ -434,6 +459,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._cancel_refund(run)
         if self.has_attempts_left(run):
             run.attempt = None
+            run.error = storable(reason)
             self.retry_at = now + self.definition.retry_delay_s(run.attempts)
         else:
             self.finish(run, RunOutcome.FAILED, reason, now)
@@ -444,6 +470,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._cancel_refund(run)
         self.runs.remove(run)
         self.last_ended = now
+        self.last_error = storable(reason) if outcome is RunOutcome.FAILED else ""
         self.is_held = False
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:
@@ -456,7 +483,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             attempts=run.attempts,
             worker=run.attempt.worker if run.attempt else "",
             outcome=outcome,
-            reason=reason[:REASON_MAX].encode(errors="replace").decode(),
+            reason=storable(reason),
             triggered=bool(run.trigger),
         )
         self.new_records.append(record)
@@ -466,6 +493,11 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if run.is_refunded:
             run.is_refunded = False
             run.attempts += 1
+
+
+def storable(reason: str) -> str:
+    """Shorten the text of an error, and replace what UTF-8 cannot encode."""
+    return reason[:REASON_MAX].encode(errors="replace").decode()
 
 
 def as_datetime(time: float) -> datetime:

@@ -11,6 +11,9 @@ from quorate._platform import shell
 from quorate._util.decoding import TIMESTAMP_MAX
 from quorate.recipes.locks.lock_queue import Holder
 
+STABLE_S = 15.0
+"""How long a restarted singleton must run before it counts as recovered."""
+
 
 class JobKind(StrEnum):
     """How a job is started.
@@ -97,6 +100,11 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         last_run: The record of the most recent run, if there is one.
         failures: The number of consecutive failed runs. Skipped runs are not counted.
         modules: The modules in which the registered workers define the job's function, sorted.
+        attempt: The number of the latest attempt of a run that has no outcome yet; otherwise 0.
+        attempts: How many attempts a run may use.
+        retrying: Whether an attempt of that run has failed.
+        error: Why that attempt has failed, or else why the last run that was started has failed.
+            It is empty once a run has succeeded.
     """
 
     name: str
@@ -112,6 +120,10 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     last_run: RunRecord | None
     failures: int
     modules: tuple[str, ...] = ()
+    attempt: int = 0
+    attempts: int = 1
+    retrying: bool = False
+    error: str = ""
 
 
 def job_argument(name: str, namespace: str) -> str:

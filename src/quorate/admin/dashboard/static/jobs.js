@@ -8,7 +8,6 @@ import { badge, code, details, empty, note, row, table } from "./widgets.js";
 const HEADINGS = ["Job", "State", "Recent runs", "Last run", "Next run", ""];
 const TONES = { done: "good", failed: "bad", skipped: "plain" };
 const BAR = { width: 5, step: 8, height: 22, minimum: 7, count: 20 };
-const STABLE_S = 15; // as in the health checks of a worker
 const DOUBLE_PRESS_MS = 500;
 
 export class Jobs extends Panel {
@@ -20,7 +19,7 @@ export class Jobs extends Panel {
   }
 
   summary(jobs) {
-    const failing = jobs.filter(({ status }) => isFailing(status)).length;
+    const failing = jobs.filter(({ summary }) => summary.is_failing).length;
     return format.plural(jobs.length, "job") + (failing ? `, ${failing} failing` : "");
   }
 
@@ -29,7 +28,7 @@ export class Jobs extends Panel {
     return table(HEADINGS, jobs.map((job) => this.#rows(job)));
   }
 
-  #rows({ status, runs, may_control }) {
+  #rows({ status, summary, runs, may_control }) {
     const isOpen = this.#opened === status.name;
     const onclick = () => {
       this.#opened = isOpen ? null : status.name;
@@ -38,9 +37,11 @@ export class Jobs extends Panel {
     const name = html("button", { class: "disclosure", "aria-expanded": `${isOpen}`, onclick }, status.name);
     const last = status.last_run;
     const outcome = last?.outcome === "failed" ? failedText(status.failures) : last?.outcome;
+    // The reason of a skipped run must not be the only explanation of a job that is failing.
+    const error = summary.error !== last?.reason && html("small", { title: summary.error }, summary.error);
     const cells = [
       [name, note(scheduleOf(status))],
-      [stateOf(status), note(workersOf(status))],
+      [stateOf(summary), note(summary.progress), error, note(workersOf(status))],
       bars(runs),
       last && [`${outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
       status.next_time && [dueText(status.next_time), note(format.clock(status.next_time, { timeZoneName: "short" }))],
@@ -95,30 +96,15 @@ function scheduleOf({ kind, schedule, tz }) {
   return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
 }
 
-// A takeover from a killed process counts as a failure, but the singleton has recovered when it runs
-// again. After several failures in a row, it must first keep running for a while.
-function isFailing({ kind, running_since, failures }) {
-  if (kind !== "singleton" || !running_since) return failures > 0;
-  return failures > 1 && format.age(running_since) < STABLE_S;
-}
-
 const failedText = (failures) => (failures > 1 ? `failed ${failures}×` : "failed");
 
 const dueText = (time) => (Math.abs(format.age(time)) < 1.5 ? "due now" : `due ${format.relative(time)}`);
 
-function stateOf(status) {
-  const { paused, running_since, overdue, workers, failures } = status;
-  const states = [
-    paused && badge("paused", "warn"),
-    running_since && (overdue ? badge("overdue", "bad") : badge("running", "accent")),
-    workers === 0 && badge("no worker", "warn"),
-    isFailing(status) && badge(failedText(failures), "bad"),
-  ];
-  return states.some(Boolean) ? states : badge("idle");
-}
+const stateOf = ({ labels }) => labels.map(({ text, tone }) => badge(text, tone));
 
 function workersOf({ holder, running_since, workers }) {
   if (holder) return `${running_since ? "on" : "lock held by"} ${format.processName(holder)}`;
+  if (workers === null) return "You may not see the workers.";
   return workers > 0 && format.plural(workers, "worker");
 }
 
