@@ -194,10 +194,10 @@ PARTS = {
             "client/blocking/lock.py",
             "client/blocking/loop_block.py",
             "client/blocking/loop_thread.py",
-            "client/blocking/with_statement.py",
+            "_util/with_statement.py",
             "client/housekeeping.py",
         ),
-        ("client/blocking", "client/test_housekeeping.py"),
+        ("client/blocking", "client/test_housekeeping.py", "_util/test_with_statement.py"),
     ),
     # How a client confirms its reads, and chooses the followers for that.
     "reads": Part(

@@ -13,9 +13,9 @@ import pytest
 
 from quorate import AsyncClient, LockLost
 from quorate._util.fork import ProcessToken
+from quorate._util.with_statement import calling_statement, guarded_exit
 from quorate.client.blocking.loop_block import LoopBlock
 from quorate.client.blocking.loop_thread import LoopThread
-from quorate.client.blocking.with_statement import calling_statement, guarded_exit
 from support.interrupts import TimeLimit, interrupt_everywhere
 
 pytestmark = pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")

@@ -407,7 +407,9 @@ async def test_a_timeout_tells_a_lock_that_is_taken_from_an_outage(world: World)
     core.positions = [1]
     core.get = never
     with pytest.raises(TimeoutError) as taken:
-        await Contender(LockSpec(core, "a", TTL_S)).acquire(1, own=[mock.Mock(remaining_s=TTL_S)])
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(
+            1, own=[mock.Mock(remaining_s=TTL_S, value=AHEAD.value)]
+        )
     assert not isinstance(taken.value, Unavailable)
     core.grant_s = 60
     with pytest.raises(Unavailable):
@@ -491,7 +493,9 @@ async def test_a_cancellation_that_coincides_with_the_timeout_is_not_swallowed(
     core.get = cancelled_twice
     contender = Contender(LockSpec(core, "a", TTL_S))
     with mock.patch.object(contender, "release"):  # which would be cancelled, too
-        acquiring = asyncio.create_task(contender.acquire(1, [mock.Mock(remaining_s=TTL_S)]))
+        acquiring = asyncio.create_task(
+            contender.acquire(1, [mock.Mock(remaining_s=TTL_S, value=AHEAD.value)])
+        )
         await asyncio.wait({acquiring})
     assert acquiring.cancelled()
 

@@ -46,6 +46,9 @@ KEYBOARD_SIGNALS = signals.existing("SIGINT", "SIGBREAK")
 def lock_command(
     name: Annotated[str, Argument(help="The name of the lock.")],
     command: Annotated[list[str], Argument(metavar="-- COMMAND", help="The command to run.")],
+    shared: Annotated[
+        bool, Option("--shared", help="Hold the lock together with other shared holders.")
+    ] = False,
     ttl: Annotated[
         float, time_option("The lock expires after this time if this host fails.", least_s=0.1)
     ] = 10.0,
@@ -53,6 +56,9 @@ def lock_command(
         float | None,
         time_option("How long to wait for the lock; 0 tries once.", show_default="no limit"),
     ] = None,
+    quiet: Annotated[
+        bool, Option("--quiet", help="Print no message if --wait times out, as suits a crontab.")
+    ] = False,
     grace: Annotated[
         float, time_option("The time between SIGTERM and SIGKILL if the lock is lost.")
     ] = 5.0,
@@ -60,10 +66,13 @@ def lock_command(
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Run a command while holding a lock that only one process can hold at a time.
+    """Run a command while holding a cluster-wide lock.
 
-    The command receives the lock's fencing token in the environment variable QUORATE_FENCING_TOKEN.
-    The token increases with each holder, so a database can reject late writes from former holders.
+    Only one process holds the lock at a time, or any number of processes with --shared. Unless the
+    lock is shared, the command receives the lock's fencing token in the environment variable
+    QUORATE_FENCING_TOKEN. The token increases with each holder, so a database can reject late
+    writes from former holders.
+
     Signals are forwarded to the command, and its exit code is returned. If the lock is lost or this
     process is killed, the command is terminated. On Windows, the command gets no grace period.
 
@@ -72,7 +81,8 @@ def lock_command(
     """
     require_store(endpoints, may_create=True)
     client = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
-    return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
+    lock = client.lock(name, shared=shared, ttl=ttl, wait=wait)
+    return asyncio.run(_LockedCommand(command, grace, quiet).run(client, lock, ttl))
 
 
 def locks_command(
@@ -88,7 +98,8 @@ def locks_command(
     """List the processes that hold or are waiting for a lock, in queue order.
 
     The column `since` shows when a process requested the lock, according to that process's clock.
-    The column `token` shows the fencing token. A semaphore can have several holders.
+    The column `token` shows the fencing token. A shared lock or a semaphore can have several
+    holders.
 
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running. Breaking a lock is therefore safe only if you use fencing. Exits with 1 if the
@@ -117,7 +128,7 @@ def _break(client: Client, name: str, json: bool) -> int:
 def _row(entry: QueueEntry) -> tuple[str, ...]:
     holder = entry.holder
     since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
-    state = "holding" if entry.holds else "waiting"
+    state = ("holding" if entry.holds else "waiting") + (" (shared)" if holder.shared else "")
     return escaped(entry.lock), state, escaped(str(holder)), since, str(entry.token)
 
 
@@ -139,8 +150,9 @@ async def _acquire(stack: contextlib.AsyncExitStack, lock: AsyncLock) -> AsyncLo
 class _LockedCommand:
     """A command that runs while a lock is held."""
 
-    def __init__(self, command: list[str], grace_s: float) -> None:
+    def __init__(self, command: list[str], grace_s: float, is_quiet: bool) -> None:
         self._command = command
+        self._is_quiet = is_quiet
         self._grace_s = grace_s
         # Without a terminal, the command joins the watchdog's process group, so that signals reach
         # its children, too. With one, it must stay in this group to read from the terminal.
@@ -149,7 +161,7 @@ class _LockedCommand:
         self._signal_target = 0  # for os.kill: the command, or its negated group
         self._last_signal = 0
 
-    async def run(self, client: AsyncClient, name: str, ttl: float, wait: float | None) -> int:
+    async def run(self, client: AsyncClient, lock: AsyncLock, ttl: float) -> int:
         """Wait for the lock, run the command, and return the exit code."""
         task = asyncio.current_task()
         assert task is not None
@@ -159,13 +171,15 @@ class _LockedCommand:
 
         try:
             async with client, contextlib.AsyncExitStack() as stack:
-                lock = await _acquire(stack, client.lock(name, ttl=ttl, wait=wait))
+                lock = await _acquire(stack, lock)
                 with _Watchdog(lock, self._grace_s, in_its_group=self._joins_watchdog) as dog:
                     return await self._run_command(lock, ttl, dog)
         except asyncio.CancelledError:
             return 128 + self._last_signal
         except TimeoutError:
-            return fail(f"lock {name!r} is held by another process", TAKEN)
+            if self._is_quiet:
+                return TAKEN
+            return fail(f"lock {lock.name!r} is held by another process", TAKEN)
         except LockLost as error:
             return fail(str(error), LOST)
         except UsageError:
@@ -183,10 +197,12 @@ class _LockedCommand:
             os.kill(self._signal_target, number)
 
     async def _run_command(self, lock: AsyncLock, ttl: float, dog: _Watchdog) -> int:
+        # Readers that passed their tokens to a fence would reject each other.
+        token = {} if lock.shared else {"QUORATE_FENCING_TOKEN": str(lock.token)}
         try:
             process = await asyncio.create_subprocess_exec(
                 *watchdog.resolve(self._command),
-                env={**os.environ, "QUORATE_FENCING_TOKEN": str(lock.token)},
+                env={**os.environ, **token},
                 process_group=dog.pid if self._joins_watchdog else None,
             )
         except OSError as error:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from types import TracebackType
 from typing import Self
 
+from quorate._util.with_statement import calling_statement, guarded_exit
 from quorate.client.async_lease import AsyncLease, describe
 from quorate.client.blocking.loop_block import LoopBlock
 from quorate.client.blocking.loop_thread import LoopThread
-from quorate.client.blocking.with_statement import calling_statement, guarded_exit
 from quorate.store.api.values import Duration
 
 

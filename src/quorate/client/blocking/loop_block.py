@@ -7,8 +7,8 @@ import contextlib
 from typing import Generic, TypeVar
 
 from quorate._util.fork import this_process
+from quorate._util.with_statement import WithStatement
 from quorate.client.blocking.loop_thread import LoopThread
-from quorate.client.blocking.with_statement import WithStatement
 from quorate.store.api.errors import ServiceError, Unavailable
 
 T = TypeVar("T")

@@ -53,7 +53,9 @@ class TransactionScope:
             own = contender.spec
             # The lease may have expired since the first block, and another process may hold the
             # lock now. The second block must then queue, or it would run beside that holder.
-            if (own.core, own.prefix) == (spec.core, spec.prefix) and contender.held:
+            # A shared hold does not serve an exclusive request, which would run beside readers.
+            is_same = (own.core, own.prefix) == (spec.core, spec.prefix)
+            if is_same and own.permits <= spec.permits and contender.held:
                 hold.contender = contender  # first, so that an interrupt cannot lose the lock
                 for entry in entries:
                     entry.pop(contender, None)

@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 from msgspec import msgpack
 
+from quorate.recipes.keys.lock_fence import Fences
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import (
@@ -30,7 +31,7 @@ from quorate.recipes.state_machines.log import (
 from quorate.store.api.errors import ObjectDeleted, StoreFull
 
 
-async def create_object(log: MachineLog, state: object) -> bool:
+async def create_object(log: MachineLog, state: object, fences: Fences = ()) -> bool:
     """Create an object, unless it exists. Returns whether this call has created it."""
     definition = definition_of_state(state)
     fields = definition.encode_state(state)
@@ -41,13 +42,15 @@ async def create_object(log: MachineLog, state: object) -> bool:
     if sum(map(len, fields.values())) <= VALUE_BYTES:
         manifest = Manifest(new_id(), ObjectKind.OBJECT, definition.name, LogPosition.first())
         with contextlib.suppress(StoreFull):
-            if await log.create(manifest, new_document(work).snapshot()):
+            if await log.create(manifest, new_document(work).snapshot(), fences):
                 return True
 
     # A transaction can be sent in parts, can reclaim space, and can fill an empty log.
     while True:
         with contextlib.suppress(ObjectDeleted):  # the attempt had no effect, and the name is free
-            return await commit_once(log, Document(definition.name), work, may_create=True)
+            return await commit_once(
+                log, Document(definition.name), work, may_create=True, fences=fences
+            )
 
 
 def new_document(work: Callable[[Workspace], object]) -> Document:

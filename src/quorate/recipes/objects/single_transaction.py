@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from quorate.errors import QuorateError
+from quorate.recipes.keys.lock_fence import Fences
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
@@ -25,6 +26,7 @@ async def commit_once(
     *,
     may_create: bool = False,
     object_id: str | None = None,
+    fences: Fences = (),
 ) -> T:
     """Load an object into an empty document, commit the changes of `work`, and return its result.
 
@@ -40,7 +42,7 @@ async def commit_once(
         if not may_create and (manifest is None or object_id not in (None, manifest.object_id)):
             raise ObjectDeleted(f"{log} has just been deleted")
         await copy.prepare_to_write()
-        outcome = await committer.submit(work)
+        outcome = await committer.submit(work, fences=fences)
         await committer.leave_queue()
     finally:
         with contextlib.suppress(QuorateError):  # the caller must learn the outcome

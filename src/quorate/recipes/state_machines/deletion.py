@@ -10,6 +10,7 @@ import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable
 
+from quorate.recipes.keys.lock_fence import Fences
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.store.api.errors import (
     ObjectNotFound,
@@ -20,12 +21,15 @@ from quorate.store.api.errors import (
 )
 
 
-async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bool:
+async def delete_if(
+    copy: LocalCopy, holds: Callable[[], Awaitable[bool]], fences: Fences = ()
+) -> bool:
     """Delete the log of a copy if a condition holds. Returns whether this call has deleted it.
 
     Args:
         copy: The copy, which must have caught up with the store since the caller began.
         holds: Tests the condition on the state that the copy has when the function is called.
+        fences: The locks without which nothing may be deleted.
 
     Raises:
         ObjectNotFound: If the log does not exist, or has been deleted by another call.
@@ -44,7 +48,7 @@ async def delete_if(copy: LocalCopy, holds: Callable[[], Awaitable[bool]]) -> bo
         if not await holds():
             return False
         try:
-            if await log.delete_if_unchanged(origin, revision):
+            if await log.delete_if_unchanged(origin, revision, fences):
                 break
         except WrongStore:
             pass  # nothing was deleted, and catching up loads the log of the present store

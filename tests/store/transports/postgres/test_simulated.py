@@ -218,7 +218,7 @@ async def test_a_release_just_before_a_wait_begins_is_not_missed(world: World) -
         holders = [(program, await program(acquire, program)) for program in (a, b)]
         first = c(acquire, c)
         await asyncio.sleep(0.2)
-        with mock.patch.object(Contender, "_would_deadlock", delay):
+        with mock.patch.object(Contender, "_reject_deadlock", delay):
             second = c(acquire, c)
             await asyncio.sleep(0.01)
             for program, semaphore in holders:

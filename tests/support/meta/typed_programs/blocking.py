@@ -26,7 +26,7 @@ def keys(ttl: quorate.Duration) -> None:
     assert_type(client.swap("colour", "red"), quorate.Item | None)
     assert_type(client.pop("colour"), quorate.Item | None)
     assert_type(client.compare_and_set("owner", None, "alice"), int)
-    assert_type(client.update("visits", lambda n: n + 1, default=0), int)
+    assert_type(client.update("visits", lambda n: n + 1, default=0, ttl=ttl), int)
     items = client.range(prefix="orders/", limit=10)
     assert_type([item.key for item in items], list[bytes])
     assert_type(client.count("a", "n", revision=items.revision), int)
@@ -88,6 +88,8 @@ def migrate(version: str) -> bool:
 def locks() -> int:
     with client.semaphore("exports", 2), client.join_group("web", {"port": 80}):
         assert_type(client.locks()[0].holder.pid, int)
+    with client.lock("catalog", shared=True) as reader, reader.fenced():
+        assert_type(reader.shared and client.locks()[0].holder.shared, bool)
     with client.lock("export") as lock:
         export(assert_type(lock, quorate.Lock))
         lock.publish("http://host1")

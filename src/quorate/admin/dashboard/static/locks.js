@@ -5,6 +5,7 @@ import * as format from "./format.js";
 import { Panel } from "./panel.js";
 import { badge, code, note } from "./widgets.js";
 
+const SHARED_PERMITS = 2 ** 31 - 1;
 const WAITERS_SHOWN = 5;
 
 export class Locks extends Panel {
@@ -25,11 +26,12 @@ export class Locks extends Panel {
 
 function lockItem({ name, holders, waiters }) {
   const permits = holders[0].process.permits;
+  const usage = permits === SHARED_PERMITS ? "shared" : `${holders.length} of ${permits} permits`;
   const others = waiters.length - WAITERS_SHOWN;
   return html(
     "li",
     { class: "lock", "data-key": name },
-    html("div", {}, html("b", {}, name), permits > 1 && note(`${holders.length} of ${permits} permits`)),
+    html("div", {}, html("b", {}, name), permits > 1 && note(usage)),
     html(
       "ol",
       {},

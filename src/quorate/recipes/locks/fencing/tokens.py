@@ -7,6 +7,7 @@ import re
 from typing import Protocol
 from urllib.parse import quote
 
+from quorate.errors import UsageError
 from quorate.store.api.errors import Fenced, ForeignToken
 from quorate.store.api.values import qualified_name
 
@@ -71,7 +72,12 @@ def lineage_in(lock: Fenceable) -> int | None:
 
 
 def require_token(lock: Fenceable) -> None:
-    """Raise Fenced if a lock has no token."""
+    """Raise Fenced if a lock has no token, and UsageError if it is shared."""
+    if getattr(lock, "shared", False):  # its holders would reject each other
+        raise UsageError(
+            f"lock {lock.name!r} is shared, but a fence accepts only one holder at a time; take "
+            "the lock without shared=True in order to write"
+        )
     if lock.token <= 0:
         raise Fenced(f"lock {lock.name!r} is not held")
 

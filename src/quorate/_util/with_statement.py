@@ -36,7 +36,7 @@ class WithStatement:
     def __init__(self) -> None:
         self._on_exit: Exit | None = None
 
-    def guard(self, on_exit: Exit, clean_up: Callable[[], None]) -> None:
+    def guard(self, on_exit: Exit, clean_up: Callable[[], object]) -> None:
         """Set the functions that end the block.
 
         Args:

@@ -8,9 +8,9 @@ from unittest import mock
 
 import pytest
 
+from quorate._util import with_statement
 from quorate._util.fork import ProcessToken
-from quorate.client.blocking import with_statement
-from quorate.client.blocking.with_statement import WithStatement, calling_statement, guarded_exit
+from quorate._util.with_statement import WithStatement, calling_statement, guarded_exit
 from support.interrupts import TimeLimit
 from support.waiting import HANG_S
 
