@@ -70,6 +70,11 @@ DEPOSED: dict[str, Any] = {
 }
 """Clients read at leaders that were deposed without their knowledge. Random faults hardly ever
 cause that, because a leader that is cut off steps down before its successor writes."""
+FILES_EVERY = 7
+"""Of the other seeds, every so many have the plan FILES."""
+FILES: dict[str, Any] = {"kinds": ("file operations",), "faults_s": 15.0, "at_once": 2}
+"""Single file operations fail, or are the last ones of a process. A fault that strikes at a random
+moment hardly ever falls between two of them. One replica may be struck while another starts."""
 SPARE = "n4"
 
 
@@ -182,8 +187,11 @@ def campaign(
     """Run these seeds, and return the results."""
 
     def run(seed: int) -> SeedRun[int]:
-        is_deposed = kinds == ",".join(FaultKind) and seed % DEPOSED_EVERY == 0
-        plan = DEPOSED if is_deposed else {"kinds": kinds.split(","), "at_once": at_once}
+        plan = {"kinds": kinds.split(","), "at_once": at_once}
+        if kinds == ",".join(FaultKind) and seed % DEPOSED_EVERY == 0:
+            plan = DEPOSED
+        elif kinds == ",".join(FaultKind) and seed % FILES_EVERY == 0:
+            plan = FILES
         return run_seed(partial(scenario, **plan, etcd=seed % ETCD_EVERY == 0), seed)
 
     return summary(map(run, range(first, end)))

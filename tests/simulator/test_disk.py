@@ -347,3 +347,54 @@ def test_a_program_may_write_to_a_new_file_that_is_read_only(
         assert run(scenario) == b"text"
     finally:
         os.seteuid(user)
+
+
+@pytest.mark.parametrize("is_written_again", [False, True])
+def test_a_write_whose_sync_has_failed_is_readable_but_not_durable(is_written_again):
+    """The second sync succeeds, but writes the first sector only if that is rewritten."""
+    first, second = b"a" * 512, b"b" * 512
+
+    async def scenario(world):
+        host = world.host("a")
+        path = host.directory / "log"
+
+        def write():
+            fd = os.open(path, os.O_RDWR | os.O_CREAT)
+            os.fsync(os.open(host.directory, os.O_RDONLY))
+            os.pwrite(fd, first, 0)
+            with pytest.raises(OSError, match="Input/output"):
+                os.fsync(fd)
+            if is_written_again:
+                os.pwrite(fd, first, 0)
+            os.pwrite(fd, second, 512)
+            os.fsync(fd)
+
+        host.fail_at(["sync"])
+        await here(world, "a", write)
+        assert path.read_bytes() == first + second
+        host.lose_power()
+        return path.read_bytes()
+
+    assert run(scenario) == (first if is_written_again else bytes(512)) + second
+
+
+def test_a_process_that_is_killed_at_a_file_operation_changes_nothing_more():
+    """One rename is spared. The second does not happen, and neither does the cleanup."""
+
+    async def scenario(world):
+        host = world.host("a")
+
+        async def rename_twice():
+            append(host, "first", b"")
+            try:
+                os.rename(host.directory / "first", host.directory / "second")
+                os.rename(host.directory / "second", host.directory / "third")
+            finally:
+                os.unlink(host.directory / "second")
+
+        host.crash_at(["rename"], spared=1)
+        host.run(rename_twice)
+        await asyncio.sleep(1)
+        return host.running, [path.name for path in host.directory.iterdir()]
+
+    assert run(scenario) == (False, ["second"])

@@ -2,7 +2,7 @@
 
 Programs use `os` and `open()` as usual. The disk remembers the changes that were not synced, and
 the old data. A power loss keeps random sectors of the changed data, and the first few changes of
-file names.
+file names. One operation can also be made to fail, or to be the last one of its process.
 """
 
 from __future__ import annotations
@@ -16,13 +16,14 @@ import stat
 import weakref
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from support.simulator.host_os import Machine, error_of
 
 SECTOR_BYTES = 512
 SYNC_S = (0.0002, 0.002)
 DISK_BYTES = 100 << 30
+OPERATIONS = "open", "write", "truncate", "sync", "sync directory", "rename", "unlink"
 
 close_file = os.close  # the real functions, before they are replaced for programs
 _open = os.open
@@ -38,6 +39,20 @@ with contextlib.suppress(ImportError):  # Windows can import the simulator, but 
     _pread, _pwrite, _flock = os.pread, os.pwrite, fcntl.flock
 
 
+class Trap(NamedTuple):
+    """A fault that strikes one file operation.
+
+    Attributes:
+        operations: The names of the operations that count, from `OPERATIONS`.
+        spared: How many of those succeed first.
+        spring: Raises the exception of the operation, whose name it gets.
+    """
+
+    operations: Collection[str]
+    spared: int
+    spring: Callable[[str], None]
+
+
 class File:
     """The changes to one file that are not synced yet, in order, with the data they replaced."""
 
@@ -46,11 +61,32 @@ class File:
         self.fd = fd  # a separate descriptor, because the program may close its own at any time
         self.parked_at: str | None = None  # a hard link, while `fd` is closed
         self.unsynced: list[tuple[int, bytes, bytes, int]] = []  # offset, old, new, old size
+        self.dropped: dict[int, bytes] = {}  # what the disk has of the sectors whose sync failed
 
     def note(self, offset: int, new: bytes, end: int) -> None:
         """Record that the bytes from `offset` to `end` will become `new`, padded with zeros."""
         old = _pread(self.fd, end - offset, offset)
         self.unsynced.append((offset, old, new, _fstat(self.fd).st_size))
+
+    def sync(self) -> None:
+        """Make the unsynced changes durable. A sector that one of them touches is written whole."""
+        for offset, old, new, _ in self.unsynced if self.dropped else ():
+            for start in _sectors(offset, max(len(old), len(new))):
+                self.dropped.pop(start, None)
+        self.unsynced = []
+
+    def fail_to_sync(self) -> None:
+        """Keep the unsynced writes readable, but never write them, as Linux does after an error."""
+        on_disk: dict[int, bytearray] = {}
+        for offset, old, new, _ in reversed(self.unsynced):
+            for start in _sectors(offset, len(new)):
+                if start not in on_disk:
+                    on_disk[start] = bytearray(_pread(self.fd, SECTOR_BYTES, start))
+                first, last = max(start, offset), min(start + SECTOR_BYTES, offset + len(new))
+                before = old[first - offset : last - offset].ljust(last - first, b"\0")
+                on_disk[start][first - start : last - start] = before
+        self.dropped = {start: bytes(data) for start, data in on_disk.items()} | self.dropped
+        self.unsynced = []
 
     def lose(self, draw: random.Random) -> None:
         """Simulate a power loss: undo this file's unsynced writes, but keep random sectors."""
@@ -59,16 +95,24 @@ class File:
         for offset, old, _, size in reversed(changes):
             _pwrite(self.fd, old, offset)
             _truncate(self.fd, size)
+        for start, data in self.dropped.items():
+            _pwrite(self.fd, data, start)
+        self.dropped = {}
 
         for offset, old, new, _ in changes:
             kept = draw.choice((0.0, 0.5, 1.0))
             if kept and old and not offset and not new:  # the file was emptied, as by mode "w"
                 _truncate(self.fd, 0)
-            for start in range(offset - offset % SECTOR_BYTES, offset + len(new), SECTOR_BYTES):
+            for start in _sectors(offset, len(new)):
                 if draw.random() < kept:
                     first = max(start, offset)
                     last = start + SECTOR_BYTES
                     _pwrite(self.fd, new[first - offset : last - offset], first)
+
+
+def _sectors(offset: int, length: int) -> range:
+    """Return the starts of the sectors that some bytes touch."""
+    return range(offset - offset % SECTOR_BYTES, offset + length, SECTOR_BYTES)
 
 
 def _open_to_undo(path: str) -> int:
@@ -118,6 +162,7 @@ class FileSystem:
         self.bypassed: set[str] = set()  # files that programs wrote, but not through this class
         self.had_fault = False
         self.failing = False
+        self.trap: Trap | None = None
         self.capacity_bytes: int | None = None
         self.sync_s = SYNC_S
         for path in (directory, self._trash):
@@ -194,6 +239,7 @@ class FileSystem:
         """Like os.open."""
         text = os.fspath(path)
         self._host.refuse_too_many_files()
+        self._pass_trap("open")
         new = flags & os.O_CREAT and not os.path.lexists(text)
         size = 0 if new or not flags & os.O_TRUNC else os.stat(text).st_size
         fd = _open(text, flags & ~os.O_TRUNC, mode, **options)
@@ -238,7 +284,7 @@ class FileSystem:
         """
         if not isinstance(file, File) or file in self.open_files.values():
             return
-        if not file.unsynced:
+        if not (file.unsynced or file.dropped):
             del self._files[_fstat(file.fd).st_ino]
         elif os.path.lexists(file.path) and os.path.samestat(os.lstat(file.path), _fstat(file.fd)):
             file.parked_at = self._trash_path()
@@ -251,6 +297,7 @@ class FileSystem:
     def pwrite(self, fd: int, data: Any, offset: int) -> int:
         """Like os.pwrite."""
         file = self._file(fd)
+        self._pass_trap("write")
         new = bytes(data)
         end = offset + len(new)
         self._reserve(end - _fstat(fd).st_size)
@@ -269,6 +316,7 @@ class FileSystem:
     def ftruncate(self, fd: int, length: int) -> None:
         """Like os.ftruncate."""
         file = self._file(fd)
+        self._pass_trap("truncate")
         size = _fstat(fd).st_size
         self._reserve(length - size)
         file.note(length, b"", max(size, length))
@@ -288,8 +336,14 @@ class FileSystem:
         if self.failing:
             raise error_of(errno.EIO)
         if isinstance(file, File):
-            file.unsynced = []
+            try:
+                self._pass_trap("sync")
+            except OSError:
+                file.fail_to_sync()
+                raise
+            file.sync()
         elif file is not None:  # file systems write changes of names in order
+            self._pass_trap("sync directory")
             last = max((i for i, (p, *_) in enumerate(self._names, 1) if p == file), default=0)
             self._sync_names(last)
 
@@ -311,6 +365,7 @@ class FileSystem:
 
     def rename(self, src: Any, dst: Any) -> None:
         """Like os.rename and os.replace."""
+        self._pass_trap("rename")
         old = os.fspath(src)
         new = os.path.abspath(dst)
         kept = self._trash_path()
@@ -327,6 +382,7 @@ class FileSystem:
 
     def unlink(self, path: Any) -> None:
         """Like os.unlink and os.remove."""
+        self._pass_trap("unlink")
         text = os.fspath(path)
         kept = self._trash_path()
         if os.path.isdir(text) and not os.path.islink(text):
@@ -344,6 +400,18 @@ class FileSystem:
         text = os.fspath(path)
         _mkdir(text, mode)
         self._names.append((os.path.dirname(text), lambda: shutil.rmtree(text), ""))
+
+    def _pass_trap(self, operation: str) -> None:
+        """Count an operation that is about to happen, and spring the trap if it is due."""
+        trap = self.trap
+        if trap is None or operation not in trap.operations:
+            return
+        if trap.spared:
+            self.trap = trap._replace(spared=trap.spared - 1)
+        else:
+            self.trap = None
+            self.had_fault = True
+            trap.spring(operation)
 
     def _file(self, fd: int) -> File:
         if self.failing:

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+import errno
 import signal
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Collection, Coroutine
 from pathlib import Path
 from typing import Any, TypeVar, TypeVarTuple
 
 from support.simulator.clocks import HostClocks
 from support.simulator.disk import HostDisk
+from support.simulator.file_system import OPERATIONS, Trap
+from support.simulator.host_os import error_of
 from support.simulator.network import Network
 from support.simulator.process import Process
 from support.simulator.programs import Programs
@@ -76,6 +79,53 @@ class Host:
     def crash(self) -> None:
         """Kill the process, as SIGKILL does. Its files and connections are closed."""
         self._process.crash()
+
+    def crash_at(self, operations: Collection[str], spared: int = 0) -> None:
+        """Kill the process just before one of its next file operations.
+
+        Args:
+            operations: The operations that count, such as "rename" and "sync directory".
+            spared: How many of those are carried out first.
+        """
+        process, files = self._process, self._process.files
+
+        def stay_dead(_: str) -> None:
+            # The interrupted call unwinds, and its `finally` blocks must not change any file.
+            files.trap = Trap(OPERATIONS, 0, stay_dead)
+            raise SystemExit
+
+        def finish() -> None:
+            files.trap = None
+            process.crash()
+
+        def kill(operation: str) -> None:
+            process.queue.note(self.name, f"is killed before a file operation: {operation}")
+            process.pause()
+            process.queue.at(process.queue.now, finish)
+            stay_dead(operation)
+
+        files.trap = Trap(operations, spared, kill)
+
+    def fail_at(self, operations: Collection[str], spared: int = 0) -> None:
+        """Make one of the next file operations fail with an I/O error.
+
+        If that is the sync of a file, its unsynced writes stay readable until a power loss, but no
+        later sync makes them durable.
+
+        Args:
+            operations: The operations that count, such as "write" and "sync".
+            spared: How many of those succeed first.
+        """
+
+        def fail(operation: str) -> None:
+            self._process.queue.note(self.name, f"a file operation fails: {operation}")
+            raise error_of(errno.EIO)
+
+        self._process.files.trap = Trap(operations, spared, fail)
+
+    def spare_file_operations(self) -> None:
+        """Withdraw the fault of `crash_at` or `fail_at`, if it has not struck yet."""
+        self._process.files.trap = None
 
     def restart(self) -> None:
         """Start a new process if the host is down. Unfinished programs restart from scratch."""

@@ -19,6 +19,7 @@ from quorate.store.state.leases import Leases
 from quorate.store.transports.native import followers
 from quorate.store.transports.native.admin import status
 from support.simulator import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
+from support.simulator.file_system import OPERATIONS
 from support.system.workload.setting import Violated
 
 NAMES = ("n1", "n2", "n3")
@@ -196,6 +197,27 @@ async def outages(world: World, until_s: float) -> None:
         host.disk.slow()
 
 
+async def file_operations(world: World, until_s: float) -> None:
+    """Kill one replica after another at a random file operation, or let that operation fail.
+
+    What a restart has wrongly taken for durable shows only at a power loss, so one follows soon.
+    """
+    while world.now < until_s:
+        host = world.host(random.choice(NAMES))
+        strike = random.choice((host.crash_at, host.fail_at))
+        strike(random.sample(OPERATIONS, random.choice((1, 1, 3))), random.choice((0, 1, 2, 5)))
+        for _ in range(20):
+            if host.running and world.now < until_s:
+                await asyncio.sleep(0.1)
+        host.spare_file_operations()
+        world.counts["stopped at a file operation"] += not host.running
+        host.restart()
+        await asyncio.sleep(random.choice((0.05, 0.3, 1)))
+        host.lose_power()
+        host.restart()
+        await asyncio.sleep(random.uniform(0, 0.5))
+
+
 async def emptied(world: World, until_s: float, older: bool = False) -> None:
     """One replica loses its disk, or gets an `older` one back, while another is cut off. Then those
     two can reach only each other."""
@@ -222,6 +244,7 @@ SPECIAL = {
     "unreachable": unreachable,
     "watcher away": watcher_away,
     "outages": outages,
+    "file operations": file_operations,
     "emptied": emptied,
     "older": partial(emptied, older=True),
 }
