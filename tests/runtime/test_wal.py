@@ -657,3 +657,74 @@ def test_a_file_system_without_reservations_can_be_used(
     boxes, _ = fill(wal, [Put(1, b"one")])
     wal.close()
     assert open_wal(tmp_path).actor == boxes[-1]
+
+
+class RecordingDisk(FakeDisk):
+    """Notes each write to the log, each sync, and each synced directory, in order."""
+
+    def __init__(self):
+        super().__init__()
+        self.calls = []
+
+    def write(self, fd, data, offset):
+        if offset:  # the marks are written at offset 0
+            self.calls.append(("write", offset, len(data)))
+        return super().write(fd, data, offset)
+
+    def sync(self, fd):
+        super().sync(fd)
+        self.calls.append("sync")
+
+    def sync_directory(self, path):
+        self.calls.append(path)
+
+
+def test_a_restart_writes_a_record_again_whose_sync_has_failed(tmp_path):
+    """Linux keeps such a record readable in its cache, but no later sync writes it to the disk.
+
+    Only the second record is in doubt, so the first is left alone.
+    """
+    disk = FakeDisk()
+    wal = open_wal(tmp_path, disk)
+    _, (_, confirmed) = fill(wal, [Put(1, b"confirmed")])
+    disk.fail_sync = True
+    with pytest.raises(StorageError):
+        fill(wal, [Put(2, b"in doubt")])
+    wal.close()
+
+    restart = RecordingDisk()
+    wal = open_wal(tmp_path, restart)
+    assert wal.size_bytes > confirmed
+    assert restart.calls[-2:] == [("write", confirmed, wal.size_bytes - confirmed), "sync"]
+
+
+def test_a_restart_syncs_the_name_of_a_confirmed_log_but_does_not_write_to_it(tmp_path):
+    """The last process may have been killed between renaming the log and syncing its directory.
+
+    A write would fail on a full disk that copies on write, and a confirmed log needs none.
+    """
+    written(tmp_path, *BATCHES)
+    restart = RecordingDisk()
+    open_wal(tmp_path, restart).close()
+    assert restart.calls == ["sync", tmp_path]
+
+
+@pytest.mark.parametrize("code", [None, errno.EACCES, errno.EIO])
+def test_the_first_use_of_an_existing_directory_syncs_its_name(code, tmp_path):
+    """A process may have been killed just after `mkdir`. The directory may also be a volume whose
+    parent cannot be opened, which must not prevent the start."""
+
+    class ParentFails(RecordingDisk):
+        def sync_directory(self, path):
+            super().sync_directory(path)
+            if code and path == tmp_path:
+                raise OSError(code, os.strerror(code))
+
+    disk = ParentFails()
+    (tmp_path / "data").mkdir()
+    if code == errno.EIO:
+        with pytest.raises(StorageError):
+            open_wal(tmp_path / "data", disk)
+    else:
+        open_wal(tmp_path / "data", disk).close()
+    assert disk.calls[0] == tmp_path

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from campaigns.seeded_faults import scenario
+from campaigns.seeded_faults import FILES, scenario
 from support.simulator import FaultKind, run_seed, simulate
 
 SEEDS = 2  # `make nightly PART=seeds` runs 5,000
@@ -17,6 +17,16 @@ SEEDS = 2  # `make nightly PART=seeds` runs 5,000
 def test_the_service_keeps_its_promises_whatever_fails(at_once: int) -> None:
     runs = simulate(partial(scenario, at_once=at_once, faults_s=4.0), seeds=SEEDS)
     assert sum(run.result for run in runs) > 30 * SEEDS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [9, 19])
+def test_a_power_loss_after_an_interrupted_file_operation_loses_nothing(seed):
+    """Replicas are killed at single file operations, or stop because one has failed."""
+    run = run_seed(partial(scenario, **FILES), seed)
+    if run.error is not None:
+        raise run.error
+    assert run.counts["stopped at a file operation"]
 
 
 EARLIER = tuple(kind for kind in FaultKind if kind != "disk corruption")

@@ -175,6 +175,8 @@ def open_directory(path: Path, disk: Disk) -> int:
         if not path.is_dir():
             files.make_private_directory(path, parents=True)
             disk.sync_directory(path.parent)
+        elif not (path / LOCK_FILE).exists():
+            _sync_parent_of_unused(path, disk)
         with contextlib.suppress(PermissionError):  # a volume may belong to another user
             files.make_private(path, open_file)
         lock = open_file(path / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
@@ -192,3 +194,14 @@ def open_directory(path: Path, disk: Disk) -> int:
     except OSError as error:
         raise StorageError(f"cannot use {path} as a data directory: {error.strerror}") from error
     return lock
+
+
+def _sync_parent_of_unused(path: Path, disk: Disk) -> None:
+    """Make the name of a data directory durable, which exists but has never been locked."""
+    # A process was killed just after it had created the directory. Unless its name is synced now,
+    # a power failure takes the directory away, with everything that is written into it from now on.
+    try:
+        disk.sync_directory(path.parent)
+    except OSError as error:  # the parent of a volume may be unreadable or read-only
+        if error.errno == errno.EIO:
+            raise
