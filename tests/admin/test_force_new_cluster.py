@@ -21,7 +21,13 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, Ballot, Change, Delta, Flexible, Majority, Map, Persist
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.paxos.multi_paxos import Snapshot, Vote
-from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, Replica, value_of
+from quorate.protocols.paxos.reconfigurable_paxos import (
+    Member,
+    Members,
+    Replica,
+    Timeline,
+    value_of,
+)
 from quorate.runtime import wal_segment
 from quorate.runtime.wal import Wal
 from quorate.store.api import messages
@@ -141,6 +147,22 @@ def test_the_later_vote_of_two_disks_counts(tmp_path: Path) -> None:
     assert lacking == 1
     assert not damaged
     assert not (tmp_path / "scratch").exists()
+
+
+@pytest.mark.parametrize("other_id", [7, 8])
+def test_only_the_disks_of_one_store_are_combined(other_id, tmp_path):
+    """Production is store 7. A rehearsal on copies has become store 8, with a higher ballot."""
+    one = replica("n1", {1: (1, put(1, b"invoice", b"paid"))})
+    two = replica("n2", {1: (5, put(2, b"invoice", b"later"))})
+    disks = [
+        disk(tmp_path / each.me, msgspec.structs.replace(each, timeline=Timeline(store_id)))
+        for each, store_id in ((one, 7), (two, other_id))
+    ]
+    if other_id == 7:
+        assert salvage(disks, tmp_path / "scratch").store.keyspace.get(b"invoice")[0] == b"later"
+    else:
+        with pytest.raises(UsageError, match=f"{disks[1]} .*{disks[0]}"):
+            salvage(disks, tmp_path / "scratch")
 
 
 def test_what_was_written_after_a_store_was_brought_back_from_a_copy_is_saved(
