@@ -156,15 +156,13 @@ def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
     save_config(config.public(), tmp_path / CLUSTER_FILE)
     found = beside_cluster(tmp_path, work)
 
-    # A restore ends locks and memberships. That adds to the history.
+    # A restore ends locks and memberships, and compacts the history.
     expected = recorded(version, f"{name}.json")
     if name == "postgres":  # its backup has a folder's defaults in place of its own
         expected = expected | {"limits": recorded(version, "folder.json")["limits"]}
-    assert found["locks"] == found["group"] == []
-    del found["history"][len(expected["history"]) :]
-    assert_same(
-        expected, found, but=("locks", "published values", "fencing tokens", "group", "leases")
-    )
+    assert found["locks"] == found["group"] == found["history"] == []
+    ended = "locks", "published values", "fencing tokens", "group", "leases", "history"
+    assert_same(expected, found, but=ended)
 
 
 @pytest.mark.parametrize(

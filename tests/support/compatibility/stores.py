@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, TypeVar
 from unittest import mock
 
-from quorate import AsyncClient
+from quorate import AsyncClient, Compacted
 from quorate.sql.status import read_statuses
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import CLUSTER_FILE, load_config, load_members
@@ -68,11 +68,12 @@ async def describe(client: AsyncClient) -> dict[str, Any]:
     """All that a store holds, as a program sees it."""
     items = await client.range()
     history = []
-    async with contextlib.aclosing(client.watch(since=0, previous=True)) as watch:
-        async for change in watch:
-            history.append([change.revision, *map(_brief, change.events)])
-            if change.revision == items.revision:
-                break
+    with contextlib.suppress(Compacted):  # as after a restore
+        async with contextlib.aclosing(client.watch(since=0, previous=True)) as watch:
+            async for change in watch:
+                history.append([change.revision, *map(_brief, change.events)])
+                if change.revision == items.revision:
+                    break
     locks = await client.locks()
     jobs = await client.jobs.list()
     info = await client.info()

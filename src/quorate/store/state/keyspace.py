@@ -123,10 +123,10 @@ class Keyspace:
             self.next_revision += 1
             self.history.trim()
 
-    def skip_revision(self) -> None:
+    def skip_revision(self, count: int = 1) -> None:
         """Advance the revision without changing a key."""
-        self.revision = self.next_revision
-        self.next_revision += 1
+        self.revision += count
+        self.next_revision = self.revision + 1
 
     def _replace(self, key: bytes, old: StoredItem | None, new: StoredItem | None) -> None:
         """Change one key, and update the cursors, sizes, digest and history accordingly."""
