@@ -139,6 +139,15 @@ def test_a_running_program_continues_with_its_connection_string(
     assert [event["node"] for event in audit_events.find("backup.restored")] == ["n1"]
 
 
+def test_a_restore_without_the_file_of_a_former_member_names_the_option(stopped, tmp_path):
+    """n1 was removed on another machine, so cluster.toml still lists it."""
+    init_cluster(tmp_path / "cluster", ["a", "b", "c"], name="orders")
+    (tmp_path / "cluster/n1.toml").unlink()
+    with pytest.raises(UsageError, match="--without n1"):
+        ClusterRestore(tmp_path / "cluster")
+    assert [*ClusterRestore(tmp_path / "cluster", ["n1"]).members.replicas] == ["n2", "n3"]
+
+
 def test_a_mistake_in_the_arguments_changes_nothing(stopped: mock.Mock, tmp_path: Path) -> None:
     paxos, pbft = str(tmp_path / "paxos"), str(tmp_path / "pbft")
     init_cluster(Path(paxos), ["a", "b", "c"], name="orders")

@@ -227,6 +227,18 @@ def test_a_replica_rejects_to_start_unprotected_or_with_a_bad_certificate(tmp_pa
         load_tls(config)
 
 
+@pytest.mark.parametrize(("old", "new"), [("host1", "host9"), ("127.0.0.2", "127.0.0.3")])
+def test_a_replica_at_a_new_address_names_the_command_that_lets_it_start(old, new, tmp_path):
+    """The operator has corrected the address in the TOML file, but the certificate has the old."""
+    init_cluster(tmp_path, [old])
+    file = tmp_path / "n1.toml"
+    file.write_text(file.read_text().replace(old, new))
+    with pytest.raises(UsageError, match="quorate cert renew"):
+        load_tls(load_config(file))
+    assert run(["cert", "renew", "--dir", str(tmp_path)]) == 0
+    assert load_tls(load_config(file)) is not None
+
+
 def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -40,12 +40,15 @@ class ConnectionUpdate:
         connection: The string with which the change was made.
         change: The change, which has been decided.
         statuses: A survey of the cluster after the change, with at least one report.
+
+    Attributes:
+        latest: The report of the replica that has applied the most.
     """
 
     def __init__(
         self, connection: ConnectionString, change: Reconfigure, statuses: Sequence[ReplicaStatus]
     ) -> None:
-        latest = max(reports_in(statuses), key=lambda report: report.applied)
+        self.latest = latest = max(reports_in(statuses), key=lambda report: report.applied)
         self._cluster = latest.cluster
         self._authorities = set(connection.credentials.ca)
         self._statuses = statuses
@@ -66,13 +69,8 @@ class ConnectionUpdate:
         Raises:
             UsageError: If the file cannot be written.
         """
-        try:
-            stored = read_connection_string(str(file))
-        except UsageError:  # the file is not one of Quorate's, or belongs to another user
-            return False
-        if stored is None or not self._names_this_cluster(stored):
-            return False
-        if (updated := self.applied_to(stored)) == stored:
+        stored = self.stored_in(file)
+        if stored is None or (updated := self.applied_to(stored)) == stored:
             return False
 
         with explain_os_errors(f"cannot write {file}", "update its hosts yourself"):
@@ -80,6 +78,14 @@ class ConnectionUpdate:
             mode = stat.S_IMODE(file.stat().st_mode)
             write_file(file.resolve(), f"{updated.reveal()}\n".encode(), mode=mode)
         return True
+
+    def stored_in(self, file: Path) -> ConnectionString | None:
+        """Return the connection string in a file, if it is one of this cluster."""
+        try:
+            stored = read_connection_string(str(file))
+        except UsageError:  # the file is not one of Quorate's, or belongs to another user
+            return None
+        return stored if stored is not None and self._names_this_cluster(stored) else None
 
     def _names_this_cluster(self, stored: ConnectionString) -> bool:
         # The clusters for staging and for production may have the same name. If only the name

@@ -1,4 +1,4 @@
-"""Updates the files of members on this machine when a member is added or replaced."""
+"""Updates the files of members on this machine when a member is added, removed or replaced."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from quorate._util.files import check_links, explain_os_errors, is_root
 from quorate.admin.cluster_init import with_certificate, with_http
 from quorate.errors import UsageError
+from quorate.store.api.messages import Report
 from quorate.store.config.files import (
     CLUSTER_FILE,
     Listen,
@@ -87,14 +88,44 @@ def add_replicas(cluster: str, replicas: dict[str, Replica], file: Path) -> bool
 
     A node without data knows only the members in its file, and must find one that can admit it.
     """
-    try:
-        known = load_members(file) if file.name == CLUSTER_FILE else read_config(file)
-    except UsageError:  # not a configuration of Quorate
-        return False
-    if known.cluster != cluster or replicas.keys() <= known.replicas.keys():
+    known = _read_if_of(cluster, file)
+    if known is None or replicas.keys() <= known.replicas.keys():
         return False
     _save(replace(known, replicas=replicas | known.replicas), file)
     return True
+
+
+def remove_replica(node: str, report: Report, directory: Path) -> bool:
+    """Remove a former member from the files in a directory, and return whether any listed it.
+
+    Otherwise a later restore would wait for that member. Its own file stays as it is.
+    """
+    has_changed = False
+    for file in sorted(directory.glob("*.toml")):
+        known = _read_if_of(report.cluster, file)
+        if known is None or node not in known.replicas or getattr(known, "node", "") == node:
+            continue
+        # The file may lack a member that was added elsewhere. If it then listed only its own
+        # replica, that replica would let an operator bootstrap a second store on an empty disk.
+        replicas = replicas_in(report) | known.replicas
+        del replicas[node]
+        _save(replace(known, replicas=replicas), file)
+        has_changed = True
+    return has_changed
+
+
+def replicas_in(report: Report) -> dict[str, Replica]:
+    """Return the addresses of the current members, according to one member's report."""
+    return {node: Replica(peer, report.endpoints[node]) for node, peer in report.peers.items()}
+
+
+def _read_if_of(cluster: str, file: Path) -> Members | None:
+    """Return the configuration in a file, if it is one of this cluster."""
+    try:
+        known = load_members(file) if file.name == CLUSTER_FILE else read_config(file)
+    except UsageError:  # not a configuration of Quorate
+        return None
+    return known if known.cluster == cluster else None
 
 
 def _save(config: Members, file: Path) -> None:

@@ -148,6 +148,13 @@ class ClusterRestore:
                 f"got {', '.join(without)}"
             )
         self.members = replace(former, replicas=replicas)
+        if missing := [node for node in replicas if not (directory / f"{node}.toml").exists()]:
+            node = missing[0]
+            raise UsageError(
+                f"{directory / CLUSTER_FILE} lists {node}, but {directory / node}.toml is missing. "
+                f"If {node} is no longer a member, pass --without {node}; otherwise copy that file "
+                "from its host"
+            )
         self._configs = [read_config(directory / f"{node}.toml") for node in replicas]
         for node, config in zip(replicas, self._configs, strict=True):
             if (config.cluster, config.node) != (former.cluster, node):

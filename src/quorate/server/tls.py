@@ -27,6 +27,8 @@ log = logging.getLogger(__name__)
 
 RELOAD_S = 1.0
 """The interval between checks for changed files."""
+_ADDRESS_MISMATCHES = 62, 64
+"""OpenSSL's codes for a certificate of another host name, and of another IP address."""
 
 
 class _Peer(NamedTuple):
@@ -77,7 +79,13 @@ class _Contexts:
                 with contextlib.suppress(ssl.SSLWantReadError):
                     side.do_handshake()
         except ssl.SSLCertVerificationError as error:
-            raise ValueError(error.verify_message.rstrip(".")) from error
+            problem = error.verify_message.rstrip(".")
+            if error.verify_code in _ADDRESS_MISMATCHES:
+                problem += (
+                    ". If the address has changed, correct it in all TOML files in the directory "
+                    "of `quorate init`, run `quorate cert renew` there, and copy the new files here"
+                )
+            raise ValueError(problem) from error
 
 
 class ReplicaTls:

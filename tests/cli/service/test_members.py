@@ -13,7 +13,7 @@ import pytest
 
 from quorate._util import terminal
 from quorate.admin import reconfigure
-from quorate.admin.cluster_init import replicas_on, with_keys
+from quorate.admin.cluster_init import init_cluster, replicas_on, with_keys
 from quorate.admin.local_cluster_configs import prepare
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
@@ -214,6 +214,30 @@ def test_new_members_are_added_to_the_files_of_existing_ones(
         (tmp_path / node).mkdir()  # both have run
     (tmp_path / "n3.toml").unlink()  # as after n3 was removed again
     assert prepare(tmp_path, 2, None, None, signed=False) == [first, second]
+
+
+@pytest.mark.parametrize("is_this_cluster", [True, False])
+def test_a_removed_member_leaves_the_directory_of_init(is_this_cluster, tmp_path, monkeypatch):
+    """n1 is removed from a cluster that n4 has joined in the meantime. The directory ./cluster is
+    that of this cluster, or that of another one with the same name."""
+    monkeypatch.chdir(tmp_path)
+    directory = tmp_path / "cluster"
+    init_cluster(directory, ["a", "b", "c"] if is_this_cluster else ["x", "y", "z"], name="shop")
+    hosts = {"n2": "b", "n3": "c", "n4": "d"}
+
+    async def status(*_, **_options):
+        endpoints = {node: f"{host}:7001" for node, host in hosts.items()}
+        report = Report("n2", "shop", "leader", "n2", "", 1, 1, 1, 1, 0, endpoints)
+        peers = {node: f"{host}:7101" for node, host in hosts.items()}
+        return msgspec.structs.replace(report, members=dict.fromkeys(hosts, "voter"), peers=peers)
+
+    monkeypatch.setattr(admin, "status", status)
+    monkeypatch.setattr(members, "_change", lambda *_: 0)
+    assert run(["member", "remove", "n1", "--endpoints", "b:7001"]) == 0
+    expected = {"n2", "n3", "n4"} if is_this_cluster else {"n1", "n2", "n3"}
+    for name in "cluster", "n2", "n3":
+        assert load_members(directory / f"{name}.toml").replicas.keys() == expected
+    assert "n1" in load_config(directory / "n1.toml").replicas
 
 
 def test_no_member_can_join_a_folder(

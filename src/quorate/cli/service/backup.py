@@ -322,7 +322,10 @@ def _restore_embedded(file: Path, connection: ConnectionString) -> None:
 
 
 def _where_the_data_is(file: Path) -> str:
-    return f"The data is in {file}. Keep it next to the data directory of {file.stem}."
+    return (
+        f"The data is in {file}. Put it next to the data directory of {file.stem}.\n"
+        "Once the cluster runs, delete each copy of that file."
+    )
 
 
 def _restore_to_url(file: Path, url: str) -> None:
