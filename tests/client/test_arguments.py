@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import inspect
 import math
 import uuid
@@ -91,6 +92,7 @@ async def call(function: Callable[..., Any], changed: str, value: object) -> Non
             await released
 
 
+@pytest.mark.filterwarnings("ignore:.*`with` statement:RuntimeWarning")
 @pytest.mark.parametrize("kind", [AsyncClient, Client])
 def test_no_argument_causes_a_foreign_exception(kind: Any, endpoints: str) -> None:
     offenders = []
@@ -126,6 +128,7 @@ def test_no_argument_causes_a_foreign_exception(kind: Any, endpoints: str) -> No
                 async with client.lifespan(grace=value):
                     pass
         await client.close() if kind is AsyncClient else client.close()
+        gc.collect()  # the blocks that were never entered warn now, and not in a later test
 
     asyncio.run(main())
     assert not offenders, "\n".join(offenders)

@@ -117,6 +117,7 @@ def test_a_lease_is_revoked_wherever_it_is_interrupted(client: quorate.Client) -
 
 
 @pytest.mark.parametrize("messages", [None, str])
+@pytest.mark.filterwarnings("ignore:`join_group`:RuntimeWarning")  # interrupted before the block
 def test_a_group_is_left_wherever_it_is_interrupted(client: quorate.Client, messages: Any) -> None:
     def use() -> None:
         with client.join_group("group", "ada", messages=messages, ttl=TTL_S):

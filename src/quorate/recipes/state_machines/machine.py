@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import inspect
 import threading
 from collections.abc import Iterable
 from typing import Any, NamedTuple, Protocol
 from weakref import WeakValueDictionary
 
+from quorate._util.deferred_bodies import reject_generator
 from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex
 from quorate.errors import InvalidType, InvalidValue
@@ -82,6 +84,9 @@ class UserMachine:
         for method in ("apply", "snapshot", "restore"):
             if not callable(getattr(instance, method, None)):
                 raise InvalidType(f"machine must have the method {method}, got {self.class_name}")
+            reject_generator(getattr(instance, method), f"{self.class_name}.{method}")
+            if inspect.iscoroutinefunction(getattr(instance, method)):
+                raise InvalidType(f"{self.class_name}.{method} must not be `async def`")
         # Two copies in one instance would apply each command twice.
         if _adapters.setdefault(id(instance), self) is not self:
             raise InvalidValue(f"machine is already in use; pass a new {self.class_name}()")

@@ -22,6 +22,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from quorate._util import greenlets, threads
+from quorate._util.deferred_bodies import finished
 from quorate._util.tasks import wait_for_event
 from quorate.errors import InvalidType
 from quorate.recipes.jobs.context import SingletonRun
@@ -341,8 +342,9 @@ class ThreadWorkerPool(WorkerPool):
     def _deliver(self, message: OutboxMessage) -> bool:
         try:
             with entered(self._hooks.wrappers_for(message)):
-                if inspect.isawaitable(self._function(message)):
+                if inspect.isawaitable(result := self._function(message)):
                     raise InvalidType("handler returned an awaitable; define it with `async def`")
+                finished(result, "for the message")
         except BaseException as error:
             # Under gevent, the program's signal handlers run in whichever greenlet is current.
             if greenlets.is_patched() and isinstance(error, SystemExit | KeyboardInterrupt):

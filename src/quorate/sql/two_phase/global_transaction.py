@@ -9,6 +9,7 @@ import logging
 from collections.abc import Callable
 from typing import Any, Protocol, Self, TypeVar, overload
 
+from quorate._util.contexts import EntryReminder
 from quorate.errors import UsageError
 from quorate.sql.connection import Asynchronous, Awaited, wait
 from quorate.sql.two_phase.commit import Commit, Offload, Services, aborted_by
@@ -53,6 +54,7 @@ class GlobalTransaction:
         self._enlisted: list[object] = []
         self._is_open = False
         self._is_async = False
+        self._reminder = EntryReminder("transaction")
 
     @property
     def id(self) -> str | None:
@@ -188,6 +190,7 @@ class GlobalTransaction:
         return bool(await run(self.__exit__, cls, error, traceback))
 
     def _begin(self, offload: Offload) -> Self:
+        self._reminder.dismiss()
         if self._commit is not None:
             raise UsageError("a transaction cannot be reused; call transaction() again")
         self._commit = Commit(self._services, self._timeouts, self._key_id, offload)

@@ -12,6 +12,7 @@ import logging
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
+from quorate._util.deferred_bodies import reject_generator
 from quorate.errors import InvalidType, UsageError
 from quorate.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
 from quorate.sql.two_phase.ids import TransactionId
@@ -69,7 +70,10 @@ class ParticipantAdapter:
             self._invoke(method, *arguments)
 
     def _invoke(self, method: str, *arguments: object) -> Any:
-        result = getattr(self.participant, method)(*arguments)
+        function = getattr(self.participant, method)
+        if method != "recover":  # the only method whose result is iterated
+            reject_generator(function, method)
+        result = function(*arguments)
         if not asyncio.iscoroutine(result):
             return result
         try:
