@@ -125,7 +125,7 @@ def test_the_doctor_the_metrics_and_an_alert_name_an_object(
                 await client.delete("quorate/objects/savings/snapshots/manifest")
             if condition == "object_near_limit":
                 await client.set_limits(quota_bytes=2800 << 10)
-            (finding,) = await examine_objects(replica.connection_string, "", 60)
+            (finding,) = await examine_objects(client, verifies=True)
             assert (finding.code, "'savings'" in finding.problem) == (condition, True)
             return await replica.metrics()
 

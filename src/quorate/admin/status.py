@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -28,6 +29,9 @@ from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.store.transports.native.admin import reports_in
 from quorate.store.transports.postgres.url import PostgresUrl
 from quorate.store.transports.target import StoreTarget
+
+if TYPE_CHECKING:
+    from quorate.admin.doctor.postgres import DatabaseSurvey
 
 CLUSTER_HEADINGS = ("endpoint", "node", "role", "applied", "revision", "keys", "version", "format")
 FOLDER_HEADINGS = ("folder", "state", "revision", "keys", "version", "format")
@@ -155,7 +159,7 @@ async def folder_status(target: StoreTarget) -> StatusTable:
 
 async def database_status(url: PostgresUrl) -> StatusTable:
     """Query the status of a store in PostgreSQL. This needs the extra "postgres"."""
-    from quorate.admin.doctor.postgres import diagnose_database, survey_database
+    from quorate.admin.doctor.postgres import survey_database
 
     try:
         survey = await survey_database(url)
@@ -164,6 +168,13 @@ async def database_status(url: PostgresUrl) -> StatusTable:
         return StatusTable(
             DATABASE_HEADINGS, rows, dict.fromkeys(url.endpoints), [str(error)], False
         )
+    return database_table(survey)
+
+
+def database_table(survey: DatabaseSurvey) -> StatusTable:
+    """Return the status of a store in PostgreSQL that has responded."""
+    from quorate.admin.doctor.postgres import diagnose_database
+
     server, store = survey.server, survey.store
     role = "retired" if survey.is_retired else "primary"
     counts = str(store.keys), format_size(store.used_bytes), _format(store.format, FORMAT)

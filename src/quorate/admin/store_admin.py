@@ -65,8 +65,8 @@ class StoreAdmin(Generic[T]):
         """
         return None
 
-    async def examine(self) -> Examination:
-        """Return the problems of the store."""
+    async def examine(self, *, verifies: bool = True) -> Examination:
+        """Return the problems of the store. With `verifies`, replicas first verify their files."""
         raise self.target.unsupported("`quorate doctor`")
 
     async def backup(
@@ -123,10 +123,10 @@ class NativeAdmin(StoreAdmin[NativeTarget]):
     async def check_retired(self) -> StoreRetired | None:
         return await status.check_retired(self.target)
 
-    async def examine(self) -> Examination:
+    async def examine(self, *, verifies: bool = True) -> Examination:
         from quorate.admin.doctor.collect import examine_replicas
 
-        return await examine_replicas(self.target.connection_string())
+        return await examine_replicas(self.target.connection_string(), verifies=verifies)
 
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
@@ -161,12 +161,12 @@ class PbftAdmin(NativeAdmin):
 
     target: PbftCluster
 
-    async def examine(self) -> Examination:
+    async def examine(self, *, verifies: bool = True) -> Examination:
         from quorate.admin.doctor.collect import examine_pbft
 
         connection = self.target.connection_string()
         if not connection.credentials.operator:  # a local cluster, whose reports are not signed
-            return await super().examine()
+            return await super().examine(verifies=verifies)
         return await examine_pbft(connection)
 
     async def backup(
@@ -211,7 +211,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     async def status(self) -> StatusTable:
         return await status.database_status(self.target.url)
 
-    async def examine(self) -> Examination:
+    async def examine(self, *, verifies: bool = True) -> Examination:
         from quorate.admin.doctor import postgres
         from quorate.admin.doctor.findings import Examination
         from quorate.store.transports.postgres.admin import try_write
@@ -221,7 +221,10 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
             survey = await postgres.survey_database(self.target.url)
         except RequestFailed as error:
             return Examination([postgres.diagnose_failure(error)], is_available=False)
-        return Examination(list(postgres.diagnose_database(survey)), not survey.is_retired)
+        findings = list(postgres.diagnose_database(survey))
+        table = status.database_table(survey)
+        servers = [dict(zip(table.headings, row, strict=True)) for row in table.rows]
+        return Examination(findings, not survey.is_retired, servers=servers)
 
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
@@ -275,7 +278,7 @@ class EtcdAdmin(StoreAdmin[EtcdCluster]):
         self.target.check_client()
         return await status.etcd_status(self.target.url)
 
-    async def examine(self) -> Examination:
+    async def examine(self, *, verifies: bool = True) -> Examination:
         from quorate.admin.doctor.findings import Examination
 
         self.target.check_client()

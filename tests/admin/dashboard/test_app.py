@@ -14,9 +14,11 @@ import pytest
 
 from quorate import Client, LocalCluster
 from quorate.admin.dashboard import views
+from quorate.admin.dashboard.key_pages import KEYS_PER_PAGE, VALUE_BYTES_SHOWN, readable_spans
 from quorate.admin.dashboard.server import DashboardServer
-from quorate.admin.dashboard.views import KEYS_PER_PAGE, VALUE_BYTES_SHOWN
 from quorate.errors import UsageError
+from quorate.store.api.permitted_keys import AFTER_ALL_KEYS, Span
+from quorate.store.api.users import Identity
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site
 
@@ -37,7 +39,7 @@ def send(
     connection = HTTPConnection(parts.netloc, timeout=60)
     try:
         method = "GET" if body is None else "POST"
-        connection.request(method, f"{parts.path}?{parts.query}", body, headers or {})
+        connection.request(method, f"{parts.path}?{parts.query}".rstrip("?"), body, headers or {})
         response = connection.getresponse()
         return response, response.read()
     finally:
@@ -84,6 +86,27 @@ def test_a_bad_request_is_explained(url: str, body: bytes, why: str) -> None:
 
 def test_only_the_files_of_the_page_are_served(url: str) -> None:
     assert send(f"{url}..%2Fapp.py")[0].status == HTTPStatus.NOT_FOUND
+
+
+def test_the_address_works_without_its_final_slash(url: str) -> None:
+    response, _ = send(url.removesuffix("/"))
+    assert response.headers["Location"] == urlsplit(url).path
+
+
+@pytest.mark.parametrize(
+    ("namespace", "read", "spans"),
+    [
+        ("", ["*"], [(b"", AFTER_ALL_KEYS)]),
+        ("", ["a", "b/*", "b/c/*"], [(b"a", b"a\0"), (b"b/", b"b0")]),
+        ("", ["q*"], [(b"q", b"quorate/"), (b"quorate0", b"r")]),
+        ("shop", ["sh*"], [(b"", AFTER_ALL_KEYS)]),
+        ("shop", ["shop/a/*", "hr/*"], [(b"a/", b"a0")]),
+    ],
+)
+def test_only_readable_keys_are_listed(namespace: str, read: list[str], spans: list[Span]) -> None:
+    """Overlapping patterns merge, `q*` skips Quorate's own keys, and a namespace is left out."""
+    user = Identity(user="ada", admin=False, read=tuple(pattern.encode() for pattern in read))
+    assert readable_spans(user, namespace, b"") == spans
 
 
 def test_keys_come_in_pages_and_a_folder_takes_one_line(url: str, endpoints: str) -> None:

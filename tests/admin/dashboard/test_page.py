@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
 import threading
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import msgspec
 import pytest
-from playwright.sync_api import Browser, Error, Page, expect
+from playwright.sync_api import Browser, Error, expect
 
 from quorate import Client, LocalCluster
-from quorate._util.local_page import private_redirect
-from quorate.admin.dashboard.server import DashboardServer
 from quorate.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
+from support.dashboard import dashboard
 from support.recipes.bank import Bank
-from support.servers.postgres import PASSWORD, Postgres, role_url
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -36,26 +34,6 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
 def root(cluster: LocalCluster) -> Iterator[Client]:
     with cluster.client(timeout=HANG_S) as client:
         yield client
-
-
-@contextlib.contextmanager
-def dashboard(browser: Browser, where: str, *, timeout: float = HANG_S) -> Iterator[Page]:
-    """The page, opened as `quorate ui` does. It must not fail, nor load anything from elsewhere."""
-    errors: list[Error] = []
-    loaded: list[str] = []
-    with (
-        DashboardServer(where, timeout=timeout) as server,
-        private_redirect(server.url) as redirect,
-        browser.new_page() as page,
-    ):
-        page.set_default_timeout(1000 * HANG_S)
-        page.on("pageerror", lambda error: errors.append(error))
-        page.on("request", lambda request: loaded.append(request.url))
-        page.goto(redirect, wait_until="commit")
-        page.wait_for_url(server.url)
-        yield page
-    assert errors == []
-    assert [url for url in loaded if not url.startswith(server.url)] == [redirect]
 
 
 def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
@@ -217,6 +195,10 @@ def test_hostile_names_are_shown_as_text(
         expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
         expect(page.locator("[data-object] small")).to_have_text("Bank")
         expect(page.locator("#objects .state")).to_contain_text(f"{json.dumps(HOSTILE)}: 5")
+        with root.replicated("second", Bank) as second:  # the open object must stay open
+            second.call(Bank.deposit, "ada", 1)
+        expect(page.locator("[data-object]")).to_have_count(2)
+        expect(page.locator("#objects .state")).to_contain_text(json.dumps(HOSTILE))
         page.locator("[data-object]").get_by_role("button", name=HOSTILE).click()
         expect(page.locator("#objects .state")).to_have_count(0)
         assert page.locator("main img, main script").count() == 0
@@ -260,7 +242,8 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         keys = page.locator("#keys")
         expect(page.locator("#user")).to_contain_text("ada")
         expect(page.locator("#locks")).to_contain_text("There are no locks that ada may see")
-        expect(keys).to_contain_text("Permission denied: user ada")
+        expect(page.locator("#objects")).to_contain_text("read permission")
+        expect(keys.locator("td .link")).to_have_text(["quorate/", "shop/"])
         keys.get_by_role("button", name="shop/").click()
         expect(keys.locator("td code")).to_have_text(["shop/colour", "green"])
         keys.get_by_label("Prefix").fill("vault/")
@@ -282,47 +265,81 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         expect(page.locator("#jobs")).to_contain_text("Not authenticated")
         assert page.locator("[data-job]").count() == 0
         expect(page.locator("#health")).to_have_text("Rejected")
+        expect(page.locator(".replica .badge")).to_have_text(["rejected"] * 3)
 
 
-def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
+@pytest.mark.parametrize("pattern", ["paint", "paints/*"])
+def test_a_restricted_user_starts_at_the_keys_that_it_may_read(
+    browser: Browser, cluster: LocalCluster, root: Client, pattern: str
+) -> None:
+    """A role has one key, or one folder. Either way, the first view shows just that key's value."""
+    for key in ("paint", "painter", "paints/wall"):
+        root.put(key, f"value of {key}")
+    root.users.set_role("viewer", read=[pattern])
+    root.users.set("bob", roles=["viewer"])
+    where = re.sub(
+        "//.*@", f"//{root.users.create_token('bob').secret}@", cluster.connection_string
+    )
+    with dashboard(browser, where) as page:
+        key = pattern.replace("*", "wall")
+        expect(page.locator("#keys td code")).to_have_text([key, f"value of {key}"])
+        expect(page.locator("#keys .heading small")).to_have_text("1 key")
+
+
+def test_texts_are_escaped_as_on_the_command_line_and_cut_between_characters(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
-    with dashboard(browser, cluster.connection_string, timeout=1) as page:
-        health = page.locator("#health")
-        leader = page.locator(".replica", has=page.get_by_text("leader", exact=True))
-        expect(health).to_have_text("Healthy")
+    """The cut after 1,000 bytes falls into an "é", because one "x" precedes the two-byte ones."""
+    reversing = "a\N{RIGHT-TO-LEFT OVERRIDE}bc"
+    root.put("texts/byte", b"\xff")
+    root.put("texts/long", "x" + "é" * 1000)
+    root.put("texts/text", r"\xff")
+    with (
+        root.replicated(reversing, Bank) as bank,
+        root.lock(reversing, ttl=HANG_S),
+        dashboard(browser, cluster.connection_string) as page,
+    ):
+        bank.call(Bank.deposit, reversing, 5)
+        name = page.locator("[data-object$=bc] button")
+        expect(name).to_have_text(r"a\u202ebc")
+        if name.get_attribute("aria-expanded") == "false":
+            name.click()
+        expect(page.locator("#objects .state")).to_contain_text(r'"a\u202ebc": 5')
+        expect(page.locator(".lock b")).to_have_text(r"a\u202ebc")
 
-        def plots_a_read() -> bool:
-            root.get("colour")
-            legends = " ".join(page.locator(".legend").all_text_contents())
-            return bool(re.search(r"reads[1-9].*reads[\d.,]+ ms", legends))
-
-        wait_until(plots_a_read)
-        expect(page.locator("#keys .content")).to_contain_text(re.compile("Key|no keys"))
-        old = cluster.leader()
-        expect(leader.locator("h2")).to_have_text([old])
-        try:
-            cluster.crash(old)
-            expect(page.locator(f"[data-node={old}] .badge")).to_have_text("no response")
-            expect(health).to_have_text("Degraded")
-            new = cluster.leader()
-            expect(leader.locator("h2")).to_have_text([new])
-            expect(page.locator("#events")).to_contain_text(f"{new} is the leader now")
-
-            cluster.crash(new)
-            expect(page.locator("#alerts")).to_contain_text("The cluster has no leader: 1 of 3")
-            expect(page.locator("#keys")).to_contain_text("Not up to date")
-        finally:
-            cluster.start(wait=False)
+        page.get_by_label("Prefix").fill("texts/")
+        expect(page.locator("#keys .value")).to_have_text([r"\xff", f"x{'é' * 499}…", r"\xff"])
+        expect(page.locator("#keys tr", has_text="escaped")).to_contain_text("texts/byte")
 
 
-def test_a_store_in_postgresql_has_a_card_instead_of_replicas(
-    browser: Browser, postgres_server: Postgres
+def test_long_lists_can_be_read_in_full_and_a_reload_keeps_the_place(
+    browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
-    url = role_url(postgres_server.create_role_database())
-    with Client(url) as client, client.lock("invoices"), dashboard(browser, url) as page:
-        expect(page.locator("#health")).to_have_text("Healthy")
-        expect(page.locator("#replicas")).to_contain_text(str(postgres_server.port))
-        expect(page.locator("#locks")).to_contain_text("invoices")
-        expect(page.locator("#latency")).to_be_hidden()
-        assert PASSWORD not in page.content()
+    """A lock shows 5 of its 8 waiters at first, and 101 keys fill three pages of 50."""
+    for number in range(101):
+        root.put(f"many/{number:03}", "")
+
+    def wait() -> None:
+        with cluster.client(timeout=HANG_S) as client, client.lock("queue", ttl=HANG_S):
+            pass
+
+    with (
+        ThreadPoolExecutor(8) as pool,
+        root.lock("queue", ttl=HANG_S),
+        dashboard(browser, cluster.connection_string) as page,
+    ):
+        for _ in range(8):
+            pool.submit(wait)
+        page.locator("#locks").get_by_role("button", name="and 3 more").click()
+        expect(page.locator(".lock .badge", has_text="waiting")).to_have_count(8)
+
+        first = page.locator("#keys td code").first
+        page.get_by_role("button", name="many/").click()
+        for shown in ("many/000", "many/050"):
+            expect(first).to_have_text(shown)
+            page.get_by_role("button", name="Next page").click()
+        page.reload()
+        expect(first).to_have_text("many/100")
+        expect(page.get_by_label("Prefix")).to_have_value("many/")
+        page.get_by_role("button", name="Previous page").click()
+        expect(first).to_have_text("many/050")

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -52,7 +53,10 @@ def observed(
             fault(world)
             await asyncio.sleep(1)
             findings = (await admin_of(find_target(where)).examine()).findings
-            return findings, await ClusterPoller(where, client).read()
+            poller = ClusterPoller(where, client)
+            while (view := await poller.read())["health"].word == "Checking":
+                await asyncio.sleep(1)
+            return findings, msgspec.to_builtins(view)
 
     run = run_seed(scenario, 0)
     if run.error is not None:
@@ -83,6 +87,7 @@ def test_the_faulty_replica_is_named_and_nobody_else(
     (found,), view = observed(liar)
     assert (found.code, found.problem.split()[0]) == (code, "n3")
     assert data in found.problem
+    assert [finding["code"] for finding in view["health"]["findings"]] == [code]
     assert view["leader"] == "n1"
 
 

@@ -3,8 +3,8 @@
 Read `app` first.
 
 `server` runs the HTTP server, and `app` has its routes and access checks. `cluster_poller` reads
-the replicas' status, which needs no leader; `views` reads the store. The page itself is in
-`static/`.
+the replicas' status, which needs no leader, and `health` has the verdict of `quorate doctor`.
+`views` and `key_pages` read the store. The page itself is in `static/`.
 
 The dashboard has only its client's permissions, and the client's token never reaches the browser.
 """

@@ -61,8 +61,13 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
         await JOB_ACTIONS[request.match_info["action"]](client.jobs, body.job)
         return _json({"data": None})
 
+    async def close(app: web.Application) -> None:
+        cluster.close()
+
     app = web.Application(middlewares=[admit, _explain_errors])
     app.on_response_prepare.append(_add_headers)
+    app.on_cleanup.append(close)
+    app.router.add_get("/{secret}", _add_slash)
     app.router.add_get("/{secret}/api/cluster", read_cluster)
     app.router.add_get(f"/{{secret}}/api/{{view:{'|'.join(VIEWS)}}}", read_view)
     app.router.add_post(f"/{{secret}}/api/{{action:{'|'.join(JOB_ACTIONS)}}}", act)
@@ -96,6 +101,10 @@ async def _explain_errors(request: web.Request, handler: Handler) -> web.StreamR
         return _error(HTTPStatus.GATEWAY_TIMEOUT, error.code, message)
     except ServiceError as error:
         return _error(HTTPStatus.SERVICE_UNAVAILABLE, error.code, str(error))
+
+
+async def _add_slash(request: web.Request) -> web.Response:
+    raise web.HTTPFound(f"{request.path}/")  # the page's own addresses are relative
 
 
 async def _read_file(request: web.Request) -> web.Response:

@@ -2,72 +2,85 @@
 
 from __future__ import annotations
 
-import math
-import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorate.admin.store_admin import admin_of
+from msgspec.structs import replace
+
+from quorate.admin.dashboard.health import Examiner, health_of
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.store.api.messages import Latency, MemberRole, Report
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in
+from quorate.store.transports.native.target import NativeTarget
 from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.store.transports.target import StoreTarget
 from quorate.store.transports.untrusted_status import reached_by_a_correct_one
 
 EVENTS_SHOWN = 100
-STATUS_INTERVAL_S = 5.0
-"""How long the status of a database is reused. Each query opens a connection."""
 
 
 class ClusterPoller:
-    """Polls all replicas for their status, and remembers the names of unresponsive ones."""
+    """Polls all replicas for their status, and remembers their names and addresses."""
 
     def __init__(self, where: Where, client: AsyncClient) -> None:
         self._where = where
         self._timeout_s = core_of(client).timeout
+        self._examiner = Examiner(client)
         self._names: dict[str, str] = {}
-        self._status: dict[str, Any] = {}
-        self._status_expires = -math.inf
+        self._cluster = ""
+        self._members: list[str] = []
 
     async def read(self) -> dict[str, Any]:
-        """The replicas, their leader, and their warnings and events."""
+        """Return the store's health, its replicas, their leader, and their events."""
         target = find_target(self._where)  # each time, because the files that it reads may change
-        if not target.has_replicas:
-            return await self._read_status(target)
+        if not isinstance(target, NativeTarget):
+            return await self._read_database(target)
         await target.start(self._timeout_s)
-        statuses = await target.replicas()
+        reached, statuses = await self._survey(target)
         reports = reports_in(statuses)
-        for report in reports:
-            self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
         faults_max = max((status.faults_max for status in statuses), default=0)
         newest = reached_by_a_correct_one([report.applied for report in reports], faults_max)
         replicas = [_replica(status, self._names, newest) for status in statuses]
-        rejections = (status.rejection for status in statuses if status.rejection)
+        roles = frozenset((replica["endpoint"], replica.get("role")) for replica in replicas)
+        health = health_of(await self._examiner.latest(reached, roles))
+        if not reports and any(status.rejection for status in statuses):
+            health = replace(health, word="Rejected", tone="bad")
         return {
-            "name": target.title(next((report.cluster for report in reports), "")),
+            "name": target.title(self._cluster),
+            "health": health,
             "leader": _leader(reports),
             "replicas": sorted(replicas, key=lambda replica: replica["node"]),
-            "rejection": next(rejections, ""),
-            "warnings": sorted({report.warning for report in reports if report.warning}),
             "events": _events(reports),
         }
 
-    async def _read_status(self, target: StoreTarget) -> dict[str, Any]:
-        """What `quorate status` shows, for a store that has no replicas."""
-        if time.monotonic() >= self._status_expires:
-            status = await admin_of(target).status()
-            self._status = {
-                "name": target.name,
-                "available": status.is_available,
-                "servers": [dict(zip(status.headings, row, strict=True)) for row in status.rows],
-                "warnings": status.warnings,
-            }
-            self._status_expires = time.monotonic() + STATUS_INTERVAL_S
-        return self._status
+    def close(self) -> None:
+        """Stop the work in the background."""
+        self._examiner.stop()
+
+    async def _survey(self, target: NativeTarget) -> tuple[NativeTarget, list[ReplicaStatus]]:
+        """Query the replicas. If none of the given ones responds, ask the members seen last."""
+        statuses = await target.replicas()
+        if not reports_in(statuses) and not {*self._members} <= {*target.endpoints}:
+            target = target.at(self._members, self._cluster)
+            statuses = await target.replicas()
+        if reports := reports_in(statuses):
+            names = {at: node for report in reports for node, at in report.endpoints.items()}
+            self._names |= names
+            self._cluster = reports[0].cluster
+            self._members = [it.endpoint for it in statuses if it.report or it.endpoint in names]
+        return target, statuses
+
+    async def _read_database(self, target: StoreTarget) -> dict[str, Any]:
+        """Return the health and the row of `quorate status`, for a store that has no replicas."""
+        examination = await self._examiner.latest(target)
+        return {
+            "name": target.name,
+            "health": health_of(examination),
+            "servers": examination.servers if examination else [],
+        }
 
 
 def _leader(reports: Sequence[Report]) -> str:
@@ -81,7 +94,13 @@ def _replica(status: ReplicaStatus, names: Mapping[str, str], newest: int) -> di
     report = status.report
     if report is None:
         node = names.get(status.endpoint, "")
-        return {"node": node, "endpoint": status.endpoint, "error": str(status.error)}
+        state = "rejected" if status.rejection else "no response"
+        return {
+            "node": node,
+            "endpoint": status.endpoint,
+            "state": state,
+            "error": str(status.error),
+        }
     is_learner = report.members.get(report.node) is MemberRole.LEARNER
     return {
         "node": report.node,

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from itertools import groupby
 from typing import Any
-from urllib.parse import quote, unquote_to_bytes
 
-from quorate._util.escaping import LAYOUT, escaped_bytes, shortened
+from quorate._util.escaping import escaped_json, shortened
 from quorate._util.sizes import format_size
+from quorate.admin.dashboard.key_pages import home_of, keys
 from quorate.admin.doctor.objects import diagnose_objects, read_usages
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.client.async_jobs import AsyncJobs
@@ -26,13 +26,10 @@ from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN, 
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.sql.status import Status, read_statuses
 from quorate.store.api.errors import IncompatibleVersion
-from quorate.store.api.items import Item
 from quorate.store.api.name_patterns import NamePattern
-from quorate.store.api.values import prefix_end, qualified_name
+from quorate.store.api.values import qualified_name
 
 RUNS_SHOWN = 20
-KEYS_PER_PAGE = 50
-VALUE_BYTES_SHOWN = 1000
 STATE_BYTES_SHOWN = 20_000
 OBJECT_BYTES_MAX = 8 << 20
 """The state of a larger object is not shown, because each refresh would download all of it."""
@@ -43,16 +40,10 @@ View = Callable[[AsyncClient, Query], Awaitable[object]]
 
 
 async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
-    """Return the client's user, and the prefixes at which it can begin to browse."""
+    """Return the client's user, and the prefix at which it begins to browse the keys."""
     me = await client.users.whoami()
-    root = qualified_name(client.namespace, "").encode()
-    prefixes = [
-        pattern.text[len(root) :]
-        for pattern in map(NamePattern.parse, () if me.admin else me.read)
-        if pattern.is_prefix and pattern.text.startswith(root)
-    ]
-    readable = [_key(prefix) for prefix in prefixes if prefix]
-    return {"name": me.user, "admin": me.admin, "readable": readable, "namespace": client.namespace}
+    home = home_of(me, client.namespace)
+    return {"name": me.user, "admin": me.admin, "home": home, "namespace": client.namespace}
 
 
 async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
@@ -103,28 +94,6 @@ async def transactions(client: AsyncClient, query: Query) -> list[Status]:
     return await read_statuses(core_of(client))
 
 
-async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
-    """Return a page of the keys below `prefix`, from `start` on. Both are percent-encoded.
-
-    Keys with a further slash are shown as one folder, however many there are.
-    """
-    prefix = unquote_to_bytes(query.get("prefix", ""))
-    total = await client.count(prefix=prefix)
-    cursor = max(prefix, unquote_to_bytes(query.get("start", "")))
-    end = prefix_end(prefix)
-    entries: list[dict[str, Any]] = []
-    while len(entries) <= KEYS_PER_PAGE and (not end or cursor < end):
-        items = await client.range(cursor, end, limit=KEYS_PER_PAGE + 1 - len(entries))
-        if not items:
-            break
-        for item in items:
-            if item.key >= cursor:
-                entry, cursor = _entry(item, prefix)
-                entries.append(entry)
-    following = entries[KEYS_PER_PAGE]["key"]["quoted"] if len(entries) > KEYS_PER_PAGE else None
-    return {"total": total, "entries": entries[:KEYS_PER_PAGE], "next": following}
-
-
 VIEWS: dict[str, View] = {
     "user": user,
     "jobs": jobs,
@@ -154,7 +123,8 @@ async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
         return {"note": f"The state is not shown, because {error}. {advice}"}
     except (UsageError, IncompatibleVersion) as error:
         return {"note": shortened(str(error), MESSAGE_CHARACTERS_SHOWN)}
-    return {"text": text, "note": f"This is only the beginning. {advice}" if is_truncated else ""}
+    note = f"This is only the beginning. {advice}" if is_truncated else ""
+    return {"text": escaped_json(text), "note": note}
 
 
 def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
@@ -165,23 +135,3 @@ def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
         contender = {"process": entry.holder, "token": str(entry.token)}
         (holders if entry.holds else waiters).append(contender)
     return {"name": name, "holders": holders, "waiters": waiters}
-
-
-def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
-    """Return the line for a key or for its folder, and the first key after that line."""
-    slash = item.key.find(b"/", len(prefix))
-    if slash >= 0:
-        folder = item.key[: slash + 1]
-        return {"key": _key(folder)}, prefix_end(folder)
-    value = {
-        "text": escaped_bytes(item.value[:VALUE_BYTES_SHOWN], LAYOUT),
-        "truncated": len(item.value) > VALUE_BYTES_SHOWN,
-        "size": len(item.value),
-        "revision": item.mod_revision,
-        "leased": bool(item.lease),
-    }
-    return {"key": _key(item.key), "value": value}, item.key + b"\0"
-
-
-def _key(key: bytes) -> dict[str, str]:
-    return {"text": escaped_bytes(key), "quoted": quote(key)}

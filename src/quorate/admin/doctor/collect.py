@@ -10,7 +10,7 @@ from quorate.admin.doctor.cluster import diagnose, diagnose_connection
 from quorate.admin.doctor.findings import Examination, Finding, FindingCode
 from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.store.api.errors import RequestFailed
-from quorate.store.api.messages import Info, Query, Range, Report, Status
+from quorate.store.api.messages import MONITORING_ID_MIN, Info, Query, Range, Report, Status
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.transports.native.admin import (
     STATUS_TIMEOUT_S,
@@ -34,14 +34,14 @@ RECONNECT_S = 1.5
 """How long replicas that have just started may take to connect to each other."""
 
 
-async def examine_replicas(target: ConnectionString) -> Examination:
-    """Have each replica verify its files. Return the problems found."""
+async def examine_replicas(target: ConnectionString, *, verifies: bool = True) -> Examination:
+    """Return the problems of a cluster. With `verifies`, each replica first verifies its files."""
     earlier = await survey_cluster(target)
     await asyncio.gather(
         *(
             _scrub(status.endpoint, target.credentials)
             for status in earlier
-            if status.report and not status.via
+            if verifies and status.report and not status.via
         )
     )
     if any(finding.code is FindingCode.BROKEN_LINKS for finding in diagnose(earlier)):
@@ -69,7 +69,10 @@ async def examine_pbft(target: ConnectionString) -> Examination:
     async with Inspector(auth) as inspector:
         await inspector.wait_for_links(running, STATUS_TIMEOUT_S)
         results = await inspector.ask(
-            [Query(1, [Info()]), Query(2, [Range(b"", b"", limit=SAMPLE_KEYS)])],
+            [  # with these ids, the reads do not count as the traffic of programs
+                Query(MONITORING_ID_MIN, [Info()]),
+                Query(MONITORING_ID_MIN + 1, [Range(b"", b"", limit=SAMPLE_KEYS)]),
+            ],
             lambda responded: responded >= running and len(responded) > members.faults_max,
             REQUEST_S,
         )

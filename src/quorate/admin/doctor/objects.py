@@ -10,14 +10,12 @@ from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.objects.maintenance.control import list_objects
 from quorate.server.conditions import LARGE_OBJECT_SHARE, OBJECT_CONDITIONS, ObjectUsage
 from quorate.store.api.errors import PermissionDenied, RequestFailed, StoreRetired, Unsupported
-from quorate.store.config.location import Where
 
 
-async def examine_objects(where: Where, namespace: str | None, timeout_s: float) -> list[Finding]:
-    """Load and verify each object of a store or of one of its namespaces, and return problems."""
+async def examine_objects(client: AsyncClient, *, verifies: bool) -> list[Finding]:
+    """Return the problems of the client's objects. With `verifies`, each object is loaded."""
     try:
-        async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
-            return list(diagnose_objects(await read_usages(client, verifies=True)))
+        return list(diagnose_objects(await read_usages(client, verifies=verifies)))
     except StoreRetired:  # the examination of the jobs reports this
         return []
     except RequestFailed as error:

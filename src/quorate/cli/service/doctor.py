@@ -8,14 +8,13 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json
-from quorate.admin.doctor.findings import Finding, FindingCode, retired_finding
-from quorate.admin.doctor.jobs import examine_jobs
-from quorate.admin.doctor.objects import examine_objects
-from quorate.admin.store_admin import admin_of
+from quorate.admin.doctor.checkup import check_up
+from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.cli.service.databases import exit_on_database_error, read_source, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.cli.service.outbox import Database
 from quorate.cli.units import time_option
+from quorate.client.async_client import AsyncClient
 from quorate.sql import two_phase
 from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.target import StoreAccess
@@ -69,15 +68,14 @@ def doctor_command(
         return _check_database(read_url(url), json)
 
     source = read_source(database) if database else None
-    admin = admin_of(require_store(endpoints))
-    examination = asyncio.run(admin.examine())
+    target = require_store(endpoints)
+
+    def connect() -> AsyncClient:
+        where = target.with_access(endpoints, StoreAccess.INSPECT)
+        return AsyncClient(where, namespace=namespace, timeout=timeout)
+
+    examination = asyncio.run(check_up(target, connect, verifies=True, database=source))
     findings = examination.findings
-    if examination.is_available and asyncio.run(admin.check_retired()):
-        findings.append(retired_finding())
-    elif examination.is_available:
-        where = admin.target.with_access(endpoints, StoreAccess.INSPECT)
-        findings += asyncio.run(examine_jobs(where, namespace, timeout, source))
-        findings += asyncio.run(examine_objects(where, namespace, timeout))
 
     if json:
         terminal.print_json(findings)

@@ -49,7 +49,7 @@ class PermittedKeys:
 
     def readable_prefixes(self) -> list[bytes]:
         """Return the prefixes whose keys are all readable. Some may contain others."""
-        return sorted({start for start, end in self.readable if (start, end) == _span(start)})
+        return sorted({start for start, end in self.readable if (start, end) == span_of(start)})
 
 
 def _data(patterns: list[NamePattern]) -> list[Span]:
@@ -60,17 +60,18 @@ def _data(patterns: list[NamePattern]) -> list[Span]:
 
 def _without_reserved(span: Span) -> list[Span]:
     start, end = span
-    reserved_start, reserved_end = _span(RESERVED_PREFIX)
+    reserved_start, reserved_end = span_of(RESERVED_PREFIX)
     return [(start, min(end, reserved_start)), (max(start, reserved_end), end)]
 
 
 def _named(patterns: list[NamePattern], kinds: Iterable[bytes]) -> list[Span]:
-    return [_span(pattern.key_prefix(kind)) for kind in kinds for pattern in patterns]
+    return [span_of(pattern.key_prefix(kind)) for kind in kinds for pattern in patterns]
 
 
 def _keys(pattern: NamePattern) -> Span:
-    return _span(pattern.text) if pattern.is_prefix else (pattern.text, pattern.text + b"\0")
+    return span_of(pattern.text) if pattern.is_prefix else (pattern.text, pattern.text + b"\0")
 
 
-def _span(prefix: bytes) -> Span:
+def span_of(prefix: bytes) -> Span:
+    """Return the range of the keys with a prefix."""
     return prefix, prefix_end(prefix) or AFTER_ALL_KEYS

@@ -1,14 +1,16 @@
-// All that comes from the replicas' own reports, which need no leader.
+// The verdict of `quorate doctor`, and all that comes from the replicas' own reports.
 
 import { Poller } from "./api.js";
 import { $, html, render } from "./dom.js";
 import * as format from "./format.js";
 import { Traffic } from "./traffic.js";
-import { badge, code, empty, heading, note } from "./widgets.js";
+import { badge, code, empty, heading, more, note, prose } from "./widgets.js";
 
 const INTERVAL_MS = 1000;
+const FINDINGS_SHOWN = 3;
 
 export class Cluster {
+  #showsAll = false;
   #traffic = new Traffic();
   #poller = new Poller("cluster", INTERVAL_MS, (response) => this.#show(response));
 
@@ -17,53 +19,45 @@ export class Cluster {
   }
 
   #show({ data, error }) {
-    const { word, tone, problem } = error ? disconnection(error) : healthOf(data);
+    const { word, tone, findings } = error ? disconnection(error) : data.health;
     document.body.classList.toggle("disconnected", Boolean(error));
     document.title = `${word} · Quorate`;
     render($("#health"), badge(word, tone));
-    render($("#alerts"), problem && alert(problem, tone), data?.warnings.map((text) => alert(text, "warn")));
+    render($("#alerts"), this.#alerts(findings, tone));
     if (error) return;
     render($("#name"), data.name);
     document.body.classList.toggle("without-replicas", !data.replicas);
-    if (!data.replicas) return render($("#replicas"), data.servers.map((server) => serverCard(server, data)));
+    if (!data.replicas) return render($("#replicas"), data.servers.map(serverCard));
     render($("#replicas"), data.replicas.map((replica) => replicaCard(replica, data)));
     render($("#events"), heading("Recent events"), html("div", { class: "content" }, eventList(data.events)));
     this.#traffic.add(data.replicas);
   }
+
+  #alerts(findings, tone) {
+    const shown = this.#showsAll ? findings : findings.slice(0, FINDINGS_SHOWN);
+    const onclick = () => {
+      this.#showsAll = true;
+      this.refresh();
+    };
+    return [shown.map((finding) => alert(finding, tone)), more(findings.length - shown.length, onclick)];
+  }
 }
 
-const alert = (text, tone) => html("p", { class: `alert ${tone}` }, text);
+const alert = ({ problem, remedy, is_warning }, tone) =>
+  html("p", { class: `alert ${is_warning ? "plain" : tone}` }, prose(problem), remedy && note("→ ", prose(remedy)));
 
-const disconnection = ({ message }) => ({ word: "Disconnected", tone: "bad", problem: message });
-
-function healthOf({ replicas, leader, rejection, available }) {
-  if (!replicas) return available ? { word: "Healthy", tone: "good" } : { word: "Unreachable", tone: "bad" };
-  const responding = replicas.filter((replica) => replica.role).length;
-  const share = `${responding} of ${format.plural(replicas.length, "replica")} ${responding === 1 ? "responds" : "respond"}`;
-  if (!responding && rejection) return { word: "Rejected", tone: "bad", problem: rejection };
-  if (!responding) {
-    return { word: "Unreachable", tone: "bad", problem: "No replica responds. Is the cluster running?" };
-  }
-  if (!leader) {
-    const problem = `The cluster has no leader: ${share}. Reads and writes wait until a majority elects one.`;
-    return { word: "No leader", tone: "bad", problem };
-  }
-  if (responding < replicas.length) {
-    return { word: "Degraded", tone: "warn", problem: `Only ${share}. The cluster works, and ${leader} leads.` };
-  }
-  return { word: "Healthy", tone: "good" };
-}
+const disconnection = ({ message }) => ({ word: "Disconnected", tone: "bad", findings: [{ problem: message }] });
 
 const fact = ([name, value]) => html("div", {}, html("dt", {}, name), html("dd", {}, value));
 
 /** A row of `quorate status`. */
-function serverCard({ endpoint, role, ...facts }, { available }) {
-  const tone = available ? "accent" : "bad";
+function serverCard({ endpoint, role, ...facts }) {
+  const tone = role === "primary" ? "accent" : "bad";
   return html(
     "article",
     { class: `card replica ${tone}` },
     html("div", { class: "heading" }, html("h2", {}, "Database"), code(endpoint), badge(role, tone)),
-    available && html("dl", {}, Object.entries(facts).map(fact)),
+    html("dl", {}, Object.entries(facts).map(fact)),
   );
 }
 
@@ -79,7 +73,7 @@ function replicaCard(replica, { leader }) {
   return html(
     "article",
     { class: `card replica ${tone}`, "data-key": endpoint, "data-node": node },
-    html("div", { class: "heading" }, html("h2", {}, node || "?"), code(endpoint), badge(role || "no response", tone)),
+    html("div", { class: "heading" }, html("h2", {}, node || "?"), code(endpoint), badge(role ?? replica.state, tone)),
     role ? html("dl", {}, Object.entries(facts).map(fact)) : note(replica.error),
   );
 }

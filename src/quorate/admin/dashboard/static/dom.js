@@ -4,16 +4,26 @@ const HANDLERS = ["onclick", "oninput"];
 
 export const $ = (selector) => document.querySelector(selector);
 
+const UNPRINTABLE = /(?![ \n\t])[\p{C}\p{Z}]/gu;
+
+/** Escapes a text as the command line does. U+202E in a name would otherwise reverse what follows. */
+const escaped = (text) =>
+  String(text).replace(UNPRINTABLE, (character) => {
+    const point = character.codePointAt(0);
+    const [letter, digits] = point < 0x100 ? ["x", 2] : point < 0x10000 ? ["u", 4] : ["U", 8];
+    return character === "\r" ? "\\r" : `\\${letter}${point.toString(16).padStart(digits, "0")}`;
+  });
+
 const nodesOf = (children) =>
   children
     .flat(Infinity)
     .filter(Boolean)
-    .map((child) => (child instanceof Node ? child : document.createTextNode(child)));
+    .map((child) => (child instanceof Node ? child : document.createTextNode(escaped(child))));
 
 function fill(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (HANDLERS.includes(name)) element[name] = value;
-    else if (value || value === 0) element.setAttribute(name, value);
+    else if (value || value === 0) element.setAttribute(name, name === "title" ? escaped(value) : value);
   }
   element.append(...nodesOf(children));
   return element;

@@ -35,7 +35,8 @@ export function clock(time, options = {}) {
   const date = dateOf(time);
   const isToday = date.toDateString() === new Date().toDateString();
   const day = isToday ? {} : { month: "short", day: "numeric" };
-  return date.toLocaleTimeString([], { ...day, ...options, hourCycle: "h23" });
+  const text = date.toLocaleTimeString([], { ...day, ...options, hourCycle: "h23" });
+  return text.replace(/\p{Cf}/gu, "").replace(/\p{Z}/gu, " "); // some locales have what dom.js would escape
 }
 
 export const processName = ({ host, pid }) => `${host}:${pid}`;

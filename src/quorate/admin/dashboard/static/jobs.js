@@ -24,7 +24,7 @@ export class Jobs extends Panel {
   }
 
   content(jobs) {
-    if (!jobs.length) return this.none("jobs", "Define one with ", code("@client.cron"), ", and start a worker.");
+    if (!jobs.length) return this.none("jobs", "lock", "Define one with ", code("@client.cron"), ", and start a worker.");
     return table(HEADINGS, jobs.map((job) => this.#rows(job)));
   }
 

@@ -3,12 +3,14 @@
 import { html } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { badge, code, note } from "./widgets.js";
+import { badge, code, more, note } from "./widgets.js";
 
 const SHARED_PERMITS = 2 ** 31 - 1;
 const WAITERS_SHOWN = 5;
 
 export class Locks extends Panel {
+  #unfolded = new Set();
+
   constructor() {
     super("locks", "Locks");
   }
@@ -19,27 +21,31 @@ export class Locks extends Panel {
   }
 
   content(locks) {
-    if (!locks.length) return this.none("locks", "Try ", code("quorate lock demo -- sleep 60"), ".");
-    return html("ul", { class: "list" }, locks.map(lockItem));
+    if (!locks.length) return this.none("locks", "lock", "Try ", code("quorate lock demo -- sleep 60"), ".");
+    return html("ul", { class: "list" }, locks.map((lock) => this.#item(lock)));
   }
-}
 
-function lockItem({ name, holders, waiters }) {
-  const permits = holders[0].process.permits;
-  const usage = permits === SHARED_PERMITS ? "shared" : `${holders.length} of ${permits} permits`;
-  const others = waiters.length - WAITERS_SHOWN;
-  return html(
-    "li",
-    { class: "lock", "data-key": name },
-    html("div", {}, html("b", {}, name), permits > 1 && note(usage)),
-    html(
-      "ol",
-      {},
-      holders.map((entry) => contender(entry, badge("holding", "good"))),
-      waiters.slice(0, WAITERS_SHOWN).map((entry) => contender(entry, badge("waiting"))),
-      others > 0 && html("li", {}, note(`and ${format.count(others)} more`)),
-    ),
-  );
+  #item({ name, holders, waiters }) {
+    const permits = holders[0].process.permits;
+    const usage = permits === SHARED_PERMITS ? "shared" : `${holders.length} of ${permits} permits`;
+    const shown = this.#unfolded.has(name) ? waiters : waiters.slice(0, WAITERS_SHOWN);
+    const rest = more(waiters.length - shown.length, () => {
+      this.#unfolded.add(name);
+      this.draw();
+    });
+    return html(
+      "li",
+      { class: "lock", "data-key": name },
+      html("div", {}, html("b", {}, name), permits > 1 && note(usage)),
+      html(
+        "ol",
+        {},
+        holders.map((entry) => contender(entry, badge("holding", "good"))),
+        shown.map((entry) => contender(entry, badge("waiting"))),
+        rest && html("li", {}, rest),
+      ),
+    );
+  }
 }
 
 const contender = ({ process, token }, state) =>

@@ -3,7 +3,7 @@
 import { html } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { badge, code, details, empty, note, row, table } from "./widgets.js";
+import { badge, code, details, empty, note, prose, row, table } from "./widgets.js";
 
 const HEADINGS = ["Name", "Size", "Snapshot", "Log"];
 const SMALL_BYTES = 1 << 20; // each refresh downloads the object that is open
@@ -11,6 +11,8 @@ const PROBLEMS = {
   object_damaged: "damaged",
   object_not_compacted: "not compacted",
   object_near_limit: "near the limit",
+  object_keys_large: "many idempotency keys",
+  object_unverified: "not verified",
 };
 
 export class Objects extends Panel {
@@ -30,10 +32,11 @@ export class Objects extends Panel {
   }
 
   content(objects) {
-    if (!objects.length) return this.none("objects", "See ", code("client.replicated"), ".");
+    if (!objects.length) return this.none("objects", "read", "See ", code("client.replicated"), ".");
     if (!this.#hasUserChosen) {
-      const { name, size_bytes } = objects[0].summary;
-      this.#opened = objects.length === 1 && size_bytes < SMALL_BYTES ? name : null;
+      const small = objects.map(({ summary }) => summary).filter(({ size_bytes }) => size_bytes < SMALL_BYTES);
+      const shown = small.find(({ name }) => name === this.#opened || objects.length === 1);
+      this.#opened = shown?.name ?? null;
     }
     return table(HEADINGS, objects.map((object) => this.#rows(object)));
   }
@@ -61,9 +64,9 @@ export class Objects extends Panel {
   }
 }
 
-const explanation = ({ problem, remedy }) => html("p", {}, `${problem}; ${remedy}.`);
+const explanation = ({ problem, remedy }) => html("p", {}, prose(`${problem}; ${remedy}.`));
 
 function stateOf(state) {
   if (!state) return empty("Loading…");
-  return [state.text && html("code", { class: "value state" }, state.text), state.note && note(state.note)];
+  return [state.text && html("code", { class: "value state" }, state.text), state.note && note(prose(state.note))];
 }

@@ -18,7 +18,7 @@ export class Panel {
   #data;
   #error;
   #wasUsed = false;
-  user = { admin: true, readable: [] };
+  user = { admin: true };
 
   constructor(view, title) {
     this.title = title;
@@ -48,10 +48,11 @@ export class Panel {
     this.draw();
   }
 
-  /** What to show in place of an empty list of things that need the lock permission. */
-  none(things, ...hint) {
+  /** What to show in place of an empty list of things that need this permission. */
+  none(things, permission, ...hint) {
     if (this.user.admin) return empty(`There are no ${things}. `, hint);
-    return empty(`There are no ${things} that ${this.user.name} may see. They need the lock permission for their names.`);
+    const need = `They need the ${permission} permission for their names.`;
+    return empty(`There are no ${things} that ${this.user.name} may see. ${need}`);
   }
 
   draw() {
@@ -89,7 +90,7 @@ let toastTimer;
 function toast(text, tone) {
   const element = $("#toast");
   element.className = tone;
-  element.textContent = text;
+  render(element, text);
   clearTimeout(toastTimer);
   toastTimer = setTimeout(() => element.replaceChildren(), TOAST_MS);
 }

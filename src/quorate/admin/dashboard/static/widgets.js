@@ -1,6 +1,7 @@
 // The parts that several panels use.
 
 import { html } from "./dom.js";
+import * as format from "./format.js";
 
 /** A word on a coloured ground. The tone is "good", "warn", "bad", "accent" or "plain". */
 export const badge = (text, tone = "plain") => html("span", { class: `badge ${tone}` }, text);
@@ -11,6 +12,13 @@ export const heading = (title, ...extras) =>
 export const note = (...content) => html("small", {}, content);
 
 export const code = (text) => html("code", {}, text);
+
+/** A message of the server, in which commands are between backticks. */
+export const prose = (text) => text.split("`").map((part, index) => (index % 2 ? code(part) : part));
+
+/** The button that shows the rest of a list, if there is any. */
+export const more = (count, onclick) =>
+  count > 0 && html("button", { class: "link", onclick }, `and ${format.count(count)} more`);
 
 export const empty = (...content) => html("p", { class: "empty" }, content);
 

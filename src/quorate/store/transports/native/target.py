@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from typing import Self
+
+from msgspec.structs import replace
+
 from quorate.errors import UsageError
 from quorate.store.config.addresses import client_address
 from quorate.store.config.connection_string import ConnectionString
@@ -67,6 +72,11 @@ class NativeTarget(StoreTarget):
 
     def connection_string(self) -> ConnectionString:
         return self._connection
+
+    def at(self, endpoints: Sequence[str], cluster: str) -> Self:
+        """Return this store as reached at other addresses, where only `cluster` is accepted."""
+        connection = replace(self._connection, endpoints=tuple(endpoints), cluster=cluster)
+        return type(self)(connection, connection, self._members)
 
     def check_reconfigurable(self) -> None:
         pass

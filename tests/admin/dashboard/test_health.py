@@ -1,0 +1,46 @@
+"""How the dashboard turns the doctor's findings into a verdict, and when a verdict expires."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from quorate.admin.dashboard import health
+from quorate.admin.dashboard.health import Examiner, health_of
+from quorate.admin.doctor.findings import Examination, Finding, FindingCode
+
+
+def test_the_verdict_is_green_exactly_if_the_doctor_exits_with_zero() -> None:
+    """Each kind of finding is tried as a problem, and as a warning."""
+    for code in FindingCode:
+        for is_warning in (False, True):
+            verdict = health_of(Examination([Finding(code, "", "", is_warning)], True))
+            assert (verdict.tone == "good") == is_warning, code
+
+
+@pytest.mark.parametrize("cause", ["roles", "age"])
+def test_an_outdated_verdict_is_not_green_while_the_next_examination_hangs(
+    monkeypatch: pytest.MonkeyPatch, cause: str
+) -> None:
+    """A replica dies, or the page was hidden for long. Until then, one examination is reused."""
+    results = [Examination([], True)]
+
+    async def check_up(*_: object, verifies: bool) -> Examination:
+        assert not verifies  # a page that is left open must not keep all disks busy
+        return results.pop() if results else await asyncio.Future()
+
+    async def scenario() -> list[str]:
+        unused: Any = None
+        examiner = Examiner(unused)
+        found = [await examiner.latest(unused, "all up") for _ in range(2)]
+        if cause == "age":
+            monkeypatch.setattr(health, "AGE_MAX_S", 0)
+        found.append(await examiner.latest(unused, "one down" if cause == "roles" else "all up"))
+        examiner.stop()
+        return [health_of(each).word for each in found]
+
+    monkeypatch.setattr(health, "check_up", check_up)
+    monkeypatch.setattr(health, "WAIT_S", 0.01)
+    assert asyncio.run(scenario()) == ["Healthy", "Healthy", "Checking"]
