@@ -252,7 +252,12 @@ async def test_an_idle_relay_only_reads_once_for_each_poll(site: Site) -> None:
     site.statements.clear()
     await asyncio.sleep(10)
     assert site.count("BEGIN") == 2
-    assert {statement.split()[0] for statement in site.statements} == {"BEGIN", "SELECT", "COMMIT"}
+    assert {statement.split()[0] for statement in site.statements} == {
+        "BEGIN",
+        "SELECT",
+        "WITH",
+        "COMMIT",
+    }
 
 
 @in_virtual_time
@@ -264,7 +269,7 @@ async def test_a_busy_relay_counts_and_looks_for_scheduled_messages_only_once_in
     site.start(poll_s=5)
     await asyncio.sleep(0.5)
     assert len(site.calls) == 5
-    assert (site.count("count(*)"), site.count(f"number LIMIT {BATCH_MAX}")) == (1, 1)
+    assert (site.count("count(*) AS total"), site.count(f"number LIMIT {BATCH_MAX}")) == (1, 1)
 
 
 @in_virtual_time
@@ -637,7 +642,7 @@ async def test_a_large_backlog_is_counted_only_as_it_shrinks(site: Site) -> None
     with mock.patch.object(backlog, "ROWS_PER_S", 1):
         site.start(attempts=1)
         await asyncio.sleep(5)
-        assert (site.count("count(*)"), site.published[-1].dead) == (1, 1)
+        assert (site.count("count(*) AS total"), site.published[-1].dead) == (1, 1)
         await asyncio.sleep(4)
     assert site.published[-1] == OutboxStatus(OUTBOX.name, dead=1)
 

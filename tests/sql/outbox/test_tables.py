@@ -17,6 +17,7 @@ from quorate.sql import create_inbox, create_outbox
 from quorate.sql.connection import adapt, run_blocking
 from quorate.sql.outbox.batches import CHARACTERS_MAX, ROWS_MAX, RowBatches
 from quorate.sql.outbox.scheduled import ScheduledTable
+from quorate.sql.outbox.schema import KEY_INDEX
 from quorate.sql.outbox.table import Claim, MessageTable
 from support.servers.server import Database
 from support.sql.outbox.shop import OUTBOX
@@ -80,7 +81,9 @@ def test_a_batch_takes_few_statements_and_waits_for_no_sender(
         OUTBOX.send(slow, "uncommitted", at=PAST)
         with mock.patch.object(sql, "_execute", wraps=sql._execute) as statements:
             assert sql.run(deliver()) == list(range(2 * count))
-        assert (statements.call_count, OUTBOX.waiting(relay)) == (10, [])
+        # One statement looks for the index, once per connection. MySQL takes no union.
+        expected = 11 if kind == "postgres" else 12
+        assert (statements.call_count, OUTBOX.waiting(relay)) == (expected, [])
         following = OUTBOX.scheduled(relay)
         assert len({message.id for message in following}) == count
         assert min(message.scheduled for message in following) > datetime.now(UTC)
@@ -103,7 +106,8 @@ def test_an_offline_migration_prints_the_tables_and_cannot_send(dialect: str) ->
     create_inbox(offline)
     with pytest.raises(UsageError, match="--sql"):
         OUTBOX.send(offline, {})
-    assert ["CREATE TABLE" in statement for statement in script] == [True] * 5
+    assert sum("CREATE TABLE" in statement for statement in script) == 5
+    assert sum(KEY_INDEX in statement for statement in script) == 1
 
 
 def test_a_payload_may_exceed_the_text_type_of_mariadb(mariadb: Database) -> None:

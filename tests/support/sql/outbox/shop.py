@@ -11,7 +11,11 @@ from typing import Any
 
 from quorate import AsyncClient
 from quorate.client.async_client import core_of
+from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox
+from quorate.sql.connection import adapt
+from quorate.sql.outbox.batches import RowBatches
+from quorate.sql.outbox.schema import MESSAGES
 from quorate.sql.status import read_statuses
 from support.simulator import World, run_seed, start_service
 from support.system.mistakes.table import Immediate
@@ -87,3 +91,11 @@ def in_virtual_time(test: Callable[..., Awaitable[None]]) -> Callable[..., None]
             raise error
 
     return run
+
+
+def add_failed_messages(connection: Any, count: int, due: int) -> None:
+    """Insert messages of `OUTBOX` with a key each, which have failed and are due at a time."""
+    sql, outbox = adapt(connection), storage_name(OUTBOX.name)
+    rows = [(f"failed {n}", outbox, f"{outbox}/{n}", str(n), "0", 0, due, 1) for n in range(count)]
+    columns = "id, outbox, key_name, message_key, payload, created, due, failures"
+    sql.run(RowBatches(sql, MESSAGES, "id", index="id").insert(columns, rows))

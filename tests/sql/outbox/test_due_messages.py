@@ -1,0 +1,141 @@
+"""The relay's search for messages: its order, and its cost beside many failed messages."""
+
+from __future__ import annotations
+
+import contextlib
+import sqlite3
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from quorate.sql import create_outbox
+from quorate.sql.connection import SqlConnection, adapt
+from quorate.sql.drivers import Dialect
+from quorate.sql.outbox import table
+from quorate.sql.outbox.schema import KEY_INDEX, MESSAGES, has_key_index, now_ms
+from quorate.sql.outbox.table import NEVER, Claim, MessageTable
+from support.servers.server import Database
+from support.sql.outbox.shop import OUTBOX, add_failed_messages
+
+KINDS = "sqlite", "postgres", "mariadb", "mysql"
+LATER = now_ms() + 10**9
+
+
+@contextlib.contextmanager
+def outbox_in(
+    kind: str, request: pytest.FixtureRequest, *, has_index: bool = True
+) -> Iterator[Any]:
+    """Yield a connection. Without the index, the table is as release 0.1.0 creates it."""
+    is_sqlite = kind == "sqlite"
+    connection = (
+        sqlite3.connect(":memory:") if is_sqlite else request.getfixturevalue(kind).connect()
+    )
+    with contextlib.closing(connection):
+        create_outbox(connection)
+        sql = adapt(connection)
+        if not has_index:
+            of_table = f" ON {MESSAGES}" if sql.dialect is Dialect.MYSQL else ""
+            sql.run(sql.execute(f"DROP INDEX {KEY_INDEX}{of_table}"))
+        assert sql.run(has_key_index(sql)) == has_index
+        connection.commit()
+        yield connection
+
+
+def due(sql: SqlConnection, limit: int) -> list[Any]:
+    return [message.payload for message in sql.run(MessageTable(sql, OUTBOX.name).due(limit))]
+
+
+@pytest.mark.parametrize("has_index", [True, False])
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_message_overtakes_one_of_its_key(
+    kind: str, has_index: bool, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each key has two messages, and the first is in the state after which the key is named. The
+    short list of blocked keys is empty, so that the index alone must find them."""
+    monkeypatch.setattr(table, "LISTED_KEYS_MAX", 0)
+    states = {"claimed": Claim.SHARED, "waiting": LATER, "dead": NEVER, "late": 2, "early": 1}
+    with outbox_in(kind, request, has_index=has_index) as connection:
+        sql = adapt(connection)
+        for key, state in {**states, "free": 0}.items():
+            first = OUTBOX.send(connection, f"{key} 1", key=key)
+            OUTBOX.send(connection, f"{key} 2", key=key)
+            sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", int(state), first))
+        waiting = OUTBOX.send(connection, "waiting without a key")
+        sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", LATER, waiting))
+        OUTBOX.send(connection, "without a key")
+        assert due(sql, 1) == ["early 1"]
+        assert sorted(due(sql, 3)) == ["early 1", "free 1", "late 1"]
+        assert due(sql, 100)[2:] == ["free 1", "free 2", "without a key"]
+
+
+def work_of_a_batch(connection: Any) -> int:
+    """Return the instructions of SQLite, or the rows that a server has read, for one batch."""
+    sql, count = adapt(connection), [0]
+
+    def step() -> None:
+        count[0] += 1
+
+    def rows_read() -> int:
+        if sql.dialect is Dialect.MYSQL:
+            rows = sql.run(sql.fetch("SHOW SESSION STATUS LIKE 'Handler_read%'"))
+            return sum(int(value) for _, value in rows)
+        returned = "sum(pg_stat_get_xact_tuples_returned(oid))"
+        return int(
+            sql.run(sql.fetch(f"SELECT {returned} FROM pg_class WHERE relname ~ 'outbox'"))[0][0]
+        )
+
+    if sql.dialect is Dialect.SQLITE:
+        connection.set_progress_handler(step, 10)
+        assert len(due(sql, 100)) == 100
+        return count[0]
+    before = rows_read()
+    assert len(due(sql, 100)) == 100
+    return rows_read() - before
+
+
+@pytest.mark.parametrize("retry_at", [LATER, 1], ids=["awaiting their retry", "all due again"])
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_batch_costs_the_same_beside_ten_times_as_many_failed_messages(
+    kind: str, retry_at: int, request: pytest.FixtureRequest
+) -> None:
+    """1,000 or 10,000 messages have failed, and 100 new ones follow them."""
+    costs = []
+    with outbox_in(kind, request) as connection:
+        sql = adapt(connection)
+        for failed in 1000, 10_000:
+            sql.run(sql.execute(f"DELETE FROM {MESSAGES}"))
+            add_failed_messages(connection, failed, retry_at)
+            for number in range(100):
+                OUTBOX.send(connection, number, key=f"new {number}")
+            connection.commit()
+            sql.run(sql.execute(f"ANALYZE {'TABLE' * (sql.dialect is Dialect.MYSQL)} {MESSAGES}"))
+            due(sql, 100)  # the first scan of an index also visits the deleted rows
+            costs.append(work_of_a_batch(connection))
+    assert 0 < costs[1] <= 1.5 * costs[0]
+
+
+def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(
+    postgres: Database, request: pytest.FixtureRequest
+) -> None:
+    """With the smallest work_mem, 5,000 keys are what 60,000 are with the default."""
+    with outbox_in("postgres", request, has_index=False) as connection:
+        add_failed_messages(connection, 5000, LATER)
+        connection.execute("ANALYZE; SET work_mem = '64kB'")
+        messages, sql = MessageTable(adapt(connection), OUTBOX.name), adapt(connection)
+        query = f"EXPLAIN SELECT 1 FROM {MESSAGES} AS message WHERE {messages._key_is_free()}"
+        plan = str(sql.run(sql.fetch(query, *messages._key_parameters(0))))
+    assert plan.count("hashed SubPlan") == 2
+
+
+def test_an_existing_table_gets_the_index_unless_a_sender_would_have_to_wait(
+    postgres: Database, request: pytest.FixtureRequest
+) -> None:
+    with outbox_in("postgres", request, has_index=False) as connection, postgres.connect() as slow:
+        sql = adapt(connection)
+        OUTBOX.send(slow, "uncommitted")
+        create_outbox(connection)
+        assert not sql.run(has_key_index(sql))
+        slow.commit()
+        create_outbox(connection)
+        assert sql.run(has_key_index(sql))
