@@ -14,6 +14,7 @@ from quorate.recipes.objects.maintenance import examination
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines import log as log_format
+from quorate.recipes.state_machines.listing import ListedObject
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site
@@ -22,7 +23,9 @@ from support.recipes.releases import SharedObject, change_nothing, migrated, rec
 
 async def plan(site: Site, kind: type, *, is_listed: bool = False) -> Any:
     definition = definition_of(kind)
-    return await plan_removal(site.log, definition, skips_other_classes=False, is_listed=is_listed)
+    return await plan_removal(
+        ListedObject(site.log), definition, skips_other_classes=False, is_listed=is_listed
+    )
 
 
 @on_site

@@ -10,6 +10,7 @@ from quorate import IncompatibleVersion
 from quorate.admin.object_check import CheckStatus, ObjectCheck, check_object
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN
+from quorate.recipes.state_machines.listing import ListedObject
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site
 from support.recipes.releases import change_nothing, migrated, record
@@ -17,7 +18,9 @@ from support.recipes.releases import change_nothing, migrated, record
 
 async def check(site: Site, kind: type, *, skips_other_classes: bool = False) -> ObjectCheck:
     definition = definition_of(kind)
-    return await check_object(site.log, definition, skips_other_classes=skips_other_classes)
+    return await check_object(
+        ListedObject(site.log), definition, skips_other_classes=skips_other_classes
+    )
 
 
 def divide_by_zero(data: dict[str, Any]) -> None:

@@ -19,6 +19,7 @@ from quorate.recipes.objects import single_transaction
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.objects.single_transaction import commit_once
+from quorate.recipes.state_machines.listing import ListedObject
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import VALUE_BYTES, MachineLog
 from quorate.testing import temporary_store
@@ -65,7 +66,9 @@ def whole(state: Any) -> Any:
 
 
 async def errors_of_check(site: Site, kind: type) -> list[str]:
-    return (await check_object(site.log, definition_of(kind), skips_other_classes=False)).errors
+    return (
+        await check_object(ListedObject(site.log), definition_of(kind), skips_other_classes=False)
+    ).errors
 
 
 @pytest.mark.slow

@@ -1,16 +1,22 @@
 """A lobby with one object for each room: testing for, listing, deleting and opening objects."""
 
 import asyncio
+from functools import partial
 
 import pytest
 
 import quorate
-from quorate.recipes.state_machines.listing import _names, names_with_keys
+from quorate.recipes.objects.maintenance import control
+from quorate.recipes.state_machines.listing import _listed, listed_objects
 from quorate.recipes.state_machines.log import MachineLog
 from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import balance, deposit, raising
 from support.recipes.objects import Site, on_site
+
+
+async def names_with_keys(site: Site) -> list[str]:
+    return [listed.log.name async for listed in listed_objects(site.log.core)]
 
 
 @on_site
@@ -109,18 +115,50 @@ async def test_a_stray_key_does_not_hide_the_objects_whose_names_it_begins(site:
 async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site: Site) -> None:
     await site.open()
     with spy(type(site.log.core), "page") as page:
-        assert await _names(site.log.core, site.log.prefix, None) == ["bank"]
+        assert [it.log.name async for it in _listed(site.log.core, site.log.prefix, None)] == [
+            "bank"
+        ]
     assert page.call_count == 1
 
 
 @on_site
-async def test_a_listing_reads_one_key_of_each_object(site: Site) -> None:
-    names = ["hall", "room"]
+async def test_many_small_objects_are_listed_and_verified_in_a_few_requests(site: Site) -> None:
+    """100 objects have 500 keys. The pages have 1, 4, 16, 64, 256 and 1,024 keys, and only the two
+    objects that do not fit into the first two pages need requests of their own."""
+    names = [f"rooms/{number:03}" for number in range(100)]
     for name in names:
-        await deposit(site.client.replicated(name, Bank))
-    with spy(type(site.log.core), "page") as page:
-        assert await names_with_keys(site.log.core, "", None) == names
-    assert page.call_count == len(names) + 1  # the last request finds no further object
+        await site.client.create_object(name, Bank())
+    core = site.log.core
+    with spy(type(core), "page") as pages:
+        assert await site.client.list_objects() == names
+    assert pages.call_count == 6 + 2
+    for describe in control.list_with_current_classes, partial(control.list_objects, verifies=True):
+        with spy(type(core), "page") as pages, spy(MachineLog, "read_items") as downloads:
+            summaries = await describe(core)
+        assert [(it.name, it.damage) for it in summaries] == [(name, "") for name in names]
+        assert pages.call_count + downloads.call_count <= 6 + 2 * 3
+
+
+@on_site
+async def test_an_object_at_the_end_of_a_page_is_read_whole_from_the_next(site: Site) -> None:
+    """Otherwise its missing keys would look like damage. The objects have different numbers of
+    entries, so that pages end at different places within them."""
+    for number in range(12):
+        bank = site.client.replicated(f"bank{number:02}", Bank)
+        for _ in range(1 + number % 5):
+            await deposit(bank)
+    whole = [listed async for listed in listed_objects(site.log.core) if listed.items]
+    assert len(whole) >= 9
+    for log, items in whole:
+        assert items == await log.read_items(log.prefix)
+
+
+@on_site
+async def test_a_part_of_an_object_is_not_taken_for_the_whole(site: Site) -> None:
+    """A role may permit only some keys of an object."""
+    await site.open()
+    [listed] = [it async for it in _listed(site.log.core, site.log.head_key, None)]
+    assert listed.items is None
 
 
 @on_site
@@ -129,7 +167,7 @@ async def test_stray_keys_do_not_stop_a_listing(site: Site) -> None:
     await site.open(Bank, client)
     for stray in " " * 2000, " " * 2000 + "/id", "%ff/id", "plain":
         await client.put(f"quorate/objects/{stray}", "x")
-    assert await names_with_keys(site.log.core, "", None) == ["n" * 64 + "/bank"]
+    assert await names_with_keys(site) == ["n" * 64 + "/bank"]
     await client.put(f"quorate/objects/{'a' * 3996}/id", "x")
     assert await client.list_objects() == ["bank"]
 
@@ -137,19 +175,12 @@ async def test_stray_keys_do_not_stop_a_listing(site: Site) -> None:
 @on_site
 async def test_only_small_objects_are_listed_several_at_a_time(site: Site) -> None:
     names = list("abcdefg")
-    for size, requests in (10, 4), (20_000, 8):
+    for size, requests in (10, 3), (20_000, 7):
         for name in names:
             await site.client.put(f"quorate/objects/{name}/id", bytes(size))
         with spy(type(site.log.core), "page") as page:
-            assert await names_with_keys(site.log.core, "", None, 4) == names
+            assert await names_with_keys(site) == names
         assert page.call_count == requests
-
-
-@on_site
-async def test_a_page_with_several_keys_of_an_object_names_it_once(site: Site) -> None:
-    for name in "ab":
-        await deposit(site.client.replicated(name, Bank))
-    assert await _names(site.log.core, b"quorate/objects/", None, 4) == ["a", "b"]
 
 
 @on_site

@@ -13,14 +13,12 @@ from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
 from quorate.admin.field_removal import FieldRemoval, plan_removal
 from quorate.cli.service.connection import connect
-from quorate.cli.service.object_check import CHECK_FAILED, import_class
+from quorate.cli.service.object_check import CHECK_FAILED, import_class, selected_objects
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
-from quorate.client.async_client import core_of
-from quorate.client.blocking.client import async_client_of, loop_of
+from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
 from quorate.recipes.objects.maintenance.examination import ExaminationAborted
 from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN
-from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.errors import IncompatibleVersion, PermissionDenied
 from quorate.store.config.files import DEFAULT_FOLDER
 
@@ -57,17 +55,18 @@ def remove_fields_command(
         definition = import_class(target)
     failed: list[str] = []
     with connect(endpoints, timeout, namespace) as client:
-        core, loop = core_of(async_client_of(client)), loop_of(client)
+        loop = loop_of(client)
         found = []
-        for name in terminal.progress(names or client.list_objects(""), escaped):
-            with _reporting_errors(name, failed):
-                log = MachineLog(core, name, None)
+        for listed in selected_objects(client, names):
+            with _reporting_errors(listed.log.name, failed):
                 work = plan_removal(
-                    log, definition, skips_other_classes=not names, is_listed=not names
+                    listed, definition, skips_other_classes=not names, is_listed=not names
                 )
                 if (removal := loop.call(work)) is not None:
                     found.append(removal)
 
+        if not names:
+            found.sort(key=lambda removal: removal.log.name)
         removals = [removal for removal in found if removal.losses]
         _print_losses(removals, json)
         if removals and not yes:

@@ -22,6 +22,7 @@ from quorate.recipes.objects.commit.transactions import ObjectTransaction, Reque
 from quorate.recipes.objects.maintenance import control, examination
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, StoredSchema
+from quorate.recipes.state_machines.listing import ListedObject
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.testing import temporary_store
 from support.recipes.bank import Bank
@@ -40,7 +41,9 @@ def overflow(*_: object) -> None:
 
 async def check(log: MachineLog, *, is_listed: bool = True) -> Any:
     bank = definition_of(Bank)
-    return await check_object(log, bank, skips_other_classes=False, is_listed=is_listed)
+    return await check_object(
+        ListedObject(log), bank, skips_other_classes=False, is_listed=is_listed
+    )
 
 
 async def store_field(site: Site, name: str, json: bytes) -> None:

@@ -173,7 +173,7 @@ async def test_a_long_sweep_that_frees_nothing_is_followed_by_a_long_delay(site:
     await leave_log(site, "quiet")
     assert await reclamation.reclaim_space(site.log.core, 5)
     site.intercept_once(MachineLog, "read_manifest", delayed(1))
-    with spy(reclamation, "names_with_keys") as listing:
+    with spy(reclamation, "listed_objects") as listing:
         for sweeps in (1, 1, 2):
             assert not await reclamation.reclaim_space(site.log.core, 1.2)
             assert listing.call_count == sweeps
