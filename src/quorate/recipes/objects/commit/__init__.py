@@ -9,4 +9,5 @@ Read `document` first, and then `committer`.
 | `document` | the state machine: plain data, the check for conflicts, and the queue of writers |
 | `workspace` | the reads and uncommitted changes of a batch of calls |
 | `committer`, `turns` | batches calls into transactions, and retries them after a conflict |
+| `quota` | rejects a change that is larger than the whole quota |
 """
