@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import random
 from typing import Any
+from unittest import mock
 
 import pytest
 
+from quorate.store.api.items import Item
 from quorate.store.api.messages import (
     PAGE_BYTES,
     PAGE_MAX,
@@ -14,6 +17,7 @@ from quorate.store.api.messages import (
     Range,
 )
 from quorate.store.state import history
+from quorate.store.state.keyspace import Keyspace
 from support.store.state.machines import keys, opened, page, paged, reloaded, run, store_of, write
 
 
@@ -106,3 +110,43 @@ def test_a_range_of_the_past_has_its_revision_and_excludes_its_end() -> None:
     run(store, Delete(b"1"), Delete(b"2"))
     result = store.read_range(Range(b"0", b"2", revision=3), PAGE_BYTES)
     assert (keys(list(result.items)), result.revision) == ([b"0", b"1"], 3)
+
+
+def test_reads_of_the_past_agree_with_copies_of_each_revision(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Blocks of 4 changes are sorted, reused and discarded while 12 keys change at random."""
+    monkeypatch.setattr(history, "BLOCK_CHANGES", 4)
+    monkeypatch.setattr(history, "HISTORY_MAX", 50)
+    keyspace, rng, names = Keyspace(), random.Random(1), [b"%02d" % n for n in range(12)]
+    copies = {0: []}
+    for _ in range(300):
+        for key in rng.sample(names, rng.randint(1, 3)):
+            if keyspace.get(key) and rng.random() < 0.5:
+                keyspace.delete(key)
+            else:
+                keyspace.put(key, rng.randbytes(2))
+        keyspace.commit()
+        copies[keyspace.revision] = [Item(key, *item) for key, item in keyspace.items()]
+        revision = rng.randint(keyspace.history.compacted, keyspace.revision)
+        start, end, reverse = rng.choice(names), rng.choice([b"", *names]), rng.random() < 0.5
+        expected = [it for it in copies[revision] if start <= it.key and (not end or it.key < end)]
+        query = Range(start, end, reverse=reverse, revision=revision)
+        assert keyspace.page(query, PAGE_BYTES) == (expected[:: -1 if reverse else 1], False)
+        assert keyspace.count(query) == len(expected)
+    assert 0 < len(keyspace.history._sorted_blocks) <= 50 // 4
+
+
+def test_the_pages_of_a_past_revision_do_not_scan_the_history_again() -> None:
+    """The first page sorts 8 full blocks. The other 19 handle only changes to their own range."""
+    keyspace = Keyspace()
+    names = [b"%05d" % number for number in range(8 * history.BLOCK_CHANGES)]
+    for value in b"old", b"new":
+        for key in names:
+            keyspace.put(key, value)
+        keyspace.commit()
+    with mock.patch.object(history, "_by_key", wraps=history._by_key) as sort:
+        for first in range(0, 2000, 100):
+            items, _ = keyspace.page(Range(names[first], b"", limit=100, revision=1), PAGE_BYTES)
+            assert [it[:2] for it in items] == [(key, b"old") for key in names[first : first + 100]]
+    assert sort.call_count == 8

@@ -7,8 +7,8 @@ disagreed on the oldest revision that can be read.
 
 from __future__ import annotations
 
-from bisect import bisect_right
-from collections.abc import Callable, Iterable
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterable, Iterator
 from operator import itemgetter
 
 from quorate.store.state.capacity import UNLIMITED
@@ -22,6 +22,10 @@ from quorate.store.state.rules import CHANGE_BYTES, HISTORY_BYTES_MAX, HISTORY_M
 Change = tuple[bytes, StoredItem | None, int, StoredItem | None]
 """A key, its new item (None: deleted), the revision, and its old item (None: created)."""
 
+BLOCK_CHANGES = 1024
+"""Reads of the past index the history in blocks of this many changes."""
+
+_key_of = itemgetter(0)
 _revision_of = itemgetter(2)
 
 
@@ -49,6 +53,8 @@ class History:
         self._changes = list(changes)
         self.known_since = min(compacted, self._changes[0][2] - 1) if self._changes else compacted
         self._recorded: list[Change] | None = None
+        self._discarded = 0  # blocks are numbered as if these changes were still in the list
+        self._sorted_blocks: dict[int, list[Change]] = {}
         self.size_bytes = sum(map(change_size, self._changes))
 
     def __len__(self) -> int:
@@ -88,6 +94,35 @@ class History:
         """Return the number of known changes after a revision."""
         return len(self._changes) - bisect_right(self._changes, revision, key=_revision_of)
 
+    def first_changes(
+        self, revision: int, start: bytes, end: bytes, *, reverse: bool = False
+    ) -> list[Iterator[Change]]:
+        """Return the changes after a revision to the keys of a range, in runs sorted by key.
+
+        The runs are ordered from oldest to newest, and each has only its first change to a key. An
+        `end` of b"" means no end.
+
+        A full block is sorted when a read first needs it. So writes pay nothing, and a reader of
+        many pages does not scan the history for each of them.
+        """
+        runs: list[Iterator[Change]] = []
+        at = bisect_right(self._changes, revision, key=_revision_of)
+        while at < len(self._changes):
+            number, offset = divmod(self._discarded + at, BLOCK_CHANGES)
+            after = at + BLOCK_CHANGES - offset
+            if offset or after > len(self._changes):
+                changes = self._changes[at:after]
+                run = _by_key([it for it in changes if it[0] >= start and (not end or it[0] < end)])
+            elif number in self._sorted_blocks:
+                run = self._sorted_blocks[number]
+            else:
+                run = self._sorted_blocks[number] = _by_key(self._changes[at:after])
+            stop = bisect_left(run, end, key=_key_of) if end else len(run)
+            if places := range(bisect_left(run, start, key=_key_of), stop):
+                runs.append(map(run.__getitem__, places[::-1] if reverse else places))
+            at = after
+        return runs
+
     def trim(self) -> None:
         """Discard the oldest revisions if a limit is exceeded. Call this between revisions."""
         count = len(self._changes)
@@ -113,6 +148,12 @@ class History:
         cut = bisect_right(self._changes, last, key=_revision_of)
         self.size_bytes -= sum(map(change_size, self._changes[:cut]))
         del self._changes[:cut]
+        self._discarded += cut
+        self._sorted_blocks = {
+            number: block
+            for number, block in self._sorted_blocks.items()
+            if number * BLOCK_CHANGES >= self._discarded
+        }
         self.compacted = max(self.compacted, revision)
         self.known_since = max(self.known_since, last)
 
@@ -146,6 +187,11 @@ class History:
             all(get(key) == item for key, item in latest.items()),
             "each key holds what its latest change wrote",
         )
+
+
+def _by_key(changes: list[Change]) -> list[Change]:
+    """Return the first change to each key, sorted by key."""
+    return sorted({change[0]: change for change in reversed(changes)}.values(), key=_key_of)
 
 
 def change_size(change: Change) -> int:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import contextlib
 import heapq
 from collections.abc import Iterator, Mapping
-from itertools import islice
+from itertools import groupby, islice
+from operator import itemgetter
 from typing import Any
 from zlib import crc32
 
@@ -23,7 +24,7 @@ from quorate.store.state.cursor import (
     Cursor,
     StoredItem,
 )
-from quorate.store.state.history import History
+from quorate.store.state.history import Change, History
 from quorate.store.state.invariants import require
 from quorate.store.state.key_owners import KeyOwners
 from quorate.store.state.rules import ITEM_BYTES
@@ -246,34 +247,28 @@ class Keyspace:
         items = self._items
         after: int = items.bisect_left(query.end) if query.end else len(items)
         present: int = max(after - items.bisect_left(query.start), 0)
-        undone = self._undone(query)
+        # Each changed key maps to the item that it had at the revision, or to None.
+        undone = {key: old for run in reversed(self._runs(query)) for key, _, _, old in run}
         existed = sum(item is not None for item in undone.values())
         return present + existed - sum(key in items for key in undone)
 
     def _items_at(self, query: Range) -> Iterator[tuple[bytes, StoredItem]]:
         present = self.items(query.start, query.end, reverse=query.reverse)
-        undone = self._undone(query)
-        if not undone:
+        if not (runs := self._runs(query)):
             return present
-        unchanged = (pair for pair in present if pair[0] not in undone)
-        in_order = sorted(undone, reverse=query.reverse)
-        former = ((key, item) for key in in_order if (item := undone[key]) is not None)
-        return heapq.merge(unchanged, former, reverse=query.reverse)
+        # Among equal keys, the merge keeps the order of its arguments. So the first of a key is
+        # what its earliest change has replaced, or else its present item.
+        former = [map(itemgetter(0, 3), run) for run in runs]
+        merged = heapq.merge(*former, present, key=itemgetter(0), reverse=query.reverse)
+        firsts = (next(same) for _, same in groupby(merged, itemgetter(0)))
+        return (pair for pair in firsts if pair[1] is not None)
 
-    def _undone(self, query: Range) -> dict[bytes, StoredItem | None]:
-        """Return the keys in the query's range that have changed since the query's revision.
-
-        Each key maps to the item that it had at that revision, or to None if it did not exist then.
-        """
+    def _runs(self, query: Range) -> list[Iterator[Change]]:
         if query.revision is None:
-            return {}
-        start = query.start
-        end = query.end
-        return {
-            key: old
-            for key, _, _, old in reversed(self.history.after(query.revision))
-            if key >= start and (not end or key < end)
-        }
+            return []
+        return self.history.first_changes(
+            query.revision, query.start, query.end, reverse=query.reverse
+        )
 
     @contextlib.contextmanager
     def cursor(
