@@ -83,6 +83,18 @@ def test_a_command_names_the_missing_extra(
     assert said.endswith(f"pip install 'quorate[{extra}]'")
 
 
+@pytest.mark.slow
+def test_the_help_of_every_command_needs_no_extra() -> None:
+    missing = [*EXTRAS, "h2", "h11", "google", "psycopg", "uvloop", "prometheus_client"]
+    code = (
+        "import sys; from quorate.cli import run; from quorate.cli.commands import all_commands; "
+        f"sys.modules.update(dict.fromkeys({missing})); "
+        "sys.exit(max(run([*name.split(), '--help']) for name in all_commands()))"
+    )
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
+    assert ran.returncode == 0, ran.stderr
+
+
 def test_commands_and_the_test_tools_load_without_the_modules_that_windows_lacks() -> None:
     code = (
         "import subprocess, sys; "

@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Trace, World
 from quorate.protocols import build_world, worlds_of
 from quorate.workbench import display
-from quorate.workbench.studies.flp import adversary, point_of_no_return, trilemma
+from quorate.workbench.studies.flp import adversary, trilemma
 from quorate.workbench.studies.flp.trilemma import STATES_MAX
 
 ONE = "this one"
@@ -119,6 +119,8 @@ def _point_of_no_return(
     trace: Path | None,
     json: bool,
 ) -> int:
+    from quorate.workbench.studies.flp import point_of_no_return  # needs the extra `lab`
+
     if ONE not in worlds:
         raise UsageError(
             "--point-of-no-return requires a single world; use --set instead of --inputs"

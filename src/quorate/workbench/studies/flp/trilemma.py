@@ -11,10 +11,9 @@ JACM 32(2) 1985.
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
-import numpy as np
 
 from quorate._util import terminal
 from quorate.errors import UsageError
@@ -32,12 +31,13 @@ from quorate.kernel import (
 )
 from quorate.properties import commit, consensus
 from quorate.workbench import display
-from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
-from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore, explore_folded
-from quorate.workbench.modelcheck.liveness.scc import Lasso
 from quorate.workbench.modelcheck.local_state import LocalState, RawMove
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
+
+if TYPE_CHECKING:  # these need the extra `lab`, which the help of a command must not
+    from quorate.workbench.modelcheck.liveness.fairness import FairRuns
+    from quorate.workbench.modelcheck.liveness.scc import Lasso
 
 STATES_MAX = 500_000
 DISAGREES = "nodes disagree"
@@ -185,6 +185,9 @@ class _Stopping(Model):
 def _explored(
     world: World, network: Network, states_max: int, progress: Progress | None
 ) -> Iterator[FairRuns]:
+    from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
+    from quorate.workbench.modelcheck.liveness.fairness import explore, explore_folded
+
     world = msgspec.structs.replace(world, delivers=True)  # the theorem needs no lost message
     model = Model(world, network, 0)
     if ballots_grow(model):
@@ -234,8 +237,10 @@ class _Search:
 
         The kinds are disagreement, blocking after a crash, and never deciding.
         """
+        from quorate.workbench.modelcheck.liveness.scc import Lasso
+
         if self._disagree.any():
-            first = int(np.flatnonzero(self._disagree)[0])
+            first = int(self._disagree.argmax())
             stem = tuple(self._runs.graph.path(first)[1])
             yield DISAGREES, self._trace(Lasso(first, stem, ()), DISAGREES, header)
 
@@ -244,7 +249,7 @@ class _Search:
             (BLOCKS, self._waiting & ~whole),
             (NEVER, self._undecided & whole),
         ):
-            lasso, _ = self._runs.run_in(np.flatnonzero(states))
+            lasso, _ = self._runs.run_in(states.nonzero()[0])
             if lasso is not None:
                 yield violation, self._trace(lasso, violation, header)
 

@@ -15,7 +15,6 @@ from quorate.protocols.paxos.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Fault, run_scripted
-from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 from quorate.workbench.studies.flp.trilemma import NEVER
 from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Example, Finding
@@ -182,6 +181,8 @@ def _each_loss() -> Finding:
 
 def _point_of_no_return() -> Finding:
     """Find the kinds of step in Paxos after which only one decision is possible."""
+    from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return  # needs numpy
+
     header = Header(protocol="paxos", world="late", executor="check")
     (point,) = points_of_no_return(build_world("paxos", "late"), header=header).points
     return Finding(
