@@ -20,10 +20,13 @@ from msgspec.structs import replace
 from quorate.errors import UsageError
 from quorate.kernel import Map
 from quorate.kernel.formatting import brief
+from quorate.properties.history.sequences import SharedQueue, SharedText
 from quorate.properties.history.values import format_value, with_type
 
 Atom = int | float | str | bytes | bool | None
 Value = Atom | tuple[Atom | tuple[Atom, ...], ...]
+
+COPIED_CHARACTERS_MAX = 256
 
 
 class Unknown(enum.Enum):
@@ -285,17 +288,38 @@ class TextRegister(Register):
         return model
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        # A write that never returned matters only if a read begins with its text.
+        text = state[0]
+        if name == "read":
+            if isinstance(text, SharedText) and type(result) is str:
+                return state if text.matches(result) else None
+            return super().step(state, name, argument, result)
         if name == "append":
-            argument = state[0] + argument
-            name = "write"
-            state = None
-        if name == "write" and result is UNKNOWN and not self._is_read(argument):
+            argument = _appended(text, argument)
+        # A write that never returned matters only if a read begins with its text.
+        if result is UNKNOWN and not self._is_read(argument):
             return None
-        return super().step(state, name, argument, result)
+        return with_type(argument)
 
-    def _is_read(self, text: str) -> bool:
-        return self._read is None or any(read.startswith(text) for read in self._read)
+    def _is_read(self, text: str | SharedText) -> bool:
+        if self._read is None:
+            return True
+        if isinstance(text, SharedText):
+            return any(map(text.is_prefix_of, self._read))
+        return any(read.startswith(text) for read in self._read)
+
+    def format_state(self, state: Any) -> str:
+        return format_value(str(state[0]) if isinstance(state[0], SharedText) else state[0])
+
+
+def _appended(text: Any, piece: Any) -> Any:
+    """Return `text + piece`, but do not copy a long text."""
+    if isinstance(text, str) and len(text) > COPIED_CHARACTERS_MAX:
+        text = SharedText(text)
+    if isinstance(text, SharedText):
+        if type(piece) is not str:
+            raise TypeError("argument must be a string")
+        return SharedText(piece, text) if piece else text
+    return text + piece
 
 
 class VersionedMap:
@@ -514,7 +538,7 @@ class FifoQueue(Model):
 
     name = "fifo-queue"
     operations = ("enqueue", "dequeue")
-    initial: Any = ((), 0)  # its values; how many of those in `_before` have entered
+    initial: Any = (SharedQueue(), 0)  # its values; how many of those in `_before` have entered
     _before: Mapping[Any, int] = MappingProxyType({})
     """Maps each value that was enqueued and dequeued exactly once to the number of such values that
     were certainly dequeued before it."""
@@ -558,14 +582,14 @@ class FifoQueue(Model):
             before = self._before.get(with_type(argument))
             if result is UNKNOWN and before is not None and entered < before:
                 return None
-            return (*values, with_type(argument)), entered + (before is not None)
-        first = values[0] if values else with_type(None)
+            return values.appended(with_type(argument)), entered + (before is not None)
+        first, rest = values.popped() if values else (with_type(None), values)
         if result is UNKNOWN:
-            return state if first in self._before else (values[1:], entered)
-        return (values[1:], entered) if with_type(result) == first else None
+            return state if first in self._before else (rest, entered)
+        return (rest, entered) if with_type(result) == first else None
 
     def format_state(self, state: Any) -> str:
-        return format_value(tuple([value for value, _ in state[0]]))
+        return format_value(tuple([value for value, _ in reversed(state[0])][::-1]))
 
 
 class UnorderedQueue(Model):
