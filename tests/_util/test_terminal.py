@@ -83,3 +83,14 @@ def test_a_table_fits_without_breaking_a_word_or_a_number(
     assert max(map(len, out.splitlines())) <= columns
     assert {word for row in rows for cell in row for word in cell.split()} <= set(out.split())
     assert ("─" in out) is (columns >= 90), "it is stacked only if the words do not fit in a row"
+
+
+@pytest.mark.parametrize("count", [0, 1, terminal.BATCH_ITEMS, 2 * terminal.BATCH_ITEMS + 1])
+def test_an_array_is_printed_in_batches_as_it_would_be_at_once(
+    count: int, capsys: pytest.CaptureFixture[str]
+) -> None:
+    items = [{"key": f"é\x9b{number}", "list": [number]} for number in range(count)]
+    terminal.print_json(items)
+    at_once = capsys.readouterr().out
+    terminal.print_json_array(iter(items))
+    assert capsys.readouterr().out == at_once

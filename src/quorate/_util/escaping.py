@@ -16,13 +16,14 @@ LAYOUT = "\n\t"
 """The control characters that text of several lines may keep."""
 
 _NOT_PLAIN_ASCII = re.compile(r"[^ -~]")
+_NOT_PLAIN_LINES = re.compile(r"[^ -~\n]")
 
 
 def escaped(text: str, keep: str = "") -> str:
     """Return text with an escape for each unprintable character that is not in `keep`."""
     if text.isprintable():
         return text
-    return _NOT_PLAIN_ASCII.sub(
+    return (_NOT_PLAIN_LINES if "\n" in keep else _NOT_PLAIN_ASCII).sub(
         lambda match: (
             match[0] if match[0].isprintable() or match[0] in keep else ascii(match[0])[1:-1]
         ),
@@ -45,11 +46,8 @@ def escaped_bytes(raw: bytes, keep: str = "") -> str:
 
 def escaped_json(document: str) -> str:
     """Return equivalent JSON that is printable. JSON itself allows DEL and the C1 controls."""
-    return _NOT_PLAIN_ASCII.sub(
-        lambda match: (
-            match[0] if match[0].isprintable() or match[0] == "\n" else json.dumps(match[0])[1:-1]
-        ),
-        document,
+    return _NOT_PLAIN_LINES.sub(
+        lambda match: match[0] if match[0].isprintable() else json.dumps(match[0])[1:-1], document
     )
 
 

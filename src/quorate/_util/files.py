@@ -17,6 +17,7 @@ from pathlib import Path
 
 from quorate._platform import files
 from quorate._platform.processes import user_id
+from quorate._util.input_limits import SETTINGS_BYTES_MAX, read_at_most
 from quorate.errors import UsageError
 
 LINKS_MAX = 40
@@ -45,10 +46,10 @@ def temporary_beside(path: Path) -> Path:
     return path.with_name(f".{path.name}.{secrets.token_hex(4)}.unfinished")
 
 
-def read_file(path: Path) -> bytes:
-    """Return the content of a file. Raises OSError."""
+def read_file(path: Path, bytes_max: int | None = SETTINGS_BYTES_MAX) -> bytes:
+    """Return the content of a file. Raises OSError, also if it has more than `bytes_max` bytes."""
     with open(path, "rb", opener=open_file) as file:
-        return file.read()
+        return file.read() if bytes_max is None else read_at_most(file, bytes_max)
 
 
 def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:

@@ -14,6 +14,7 @@ from msgspec import Raw
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, read_file
+from quorate._util.input_limits import EXPORT_BYTES_MAX, EXPORT_DEPTH_MAX, check_json_depth
 from quorate._util.progress import OnProgress, no_progress
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
@@ -167,9 +168,10 @@ def encode_export(export: Export) -> bytes:
 def read_export(path: Path) -> Export:
     """Read and check a file that may have been edited. Raises UsageError."""
     with explain_os_errors(f"cannot read {path}"):
-        data = read_file(path)
+        data = read_file(path, EXPORT_BYTES_MAX)
     try:
         text = data.decode("utf-8-sig")
+        check_json_depth(text, EXPORT_DEPTH_MAX)
         # Unlike msgspec, this parser names the line of a mistake, and shows repeated keys.
         outline = json.loads(text, object_pairs_hook=_outline, parse_int=str, parse_float=str)
         if not isinstance(outline, dict) or outline.get("format") is None:

@@ -62,6 +62,11 @@ SAME = {
     "lines that end as on Windows": TABS.replace("\n", "\r\n"),
     "jepsen.log": logged(f"{STAMP}[jepsen worker 1] jepsen.util: "),
     "jepsen.log of old": logged("INFO  jepsen.util - "),
+    "a log with spaces": logged("INFO  jepsen.util - ").replace("\t", "   "),
+    "a log from a web page": logged("INFO  jepsen.util - ").replace("\t", "\xa0 "),
+    "a log with both": logged("INFO  jepsen.util - ").replace("\t:read\t", "\t:read  "),
+    "lines without their prefix": NOISE + TABS.replace("\t", " "),
+    "lines that end in a carriage return": TABS.replace("\n", "\r"),
     "a console": logged("INFO [2026-01-02 03:04:05,678] jepsen worker 1 - jepsen.util "),
 }
 
@@ -339,3 +344,27 @@ def test_misnamed_values_and_keys_are_rejected(
     )
     with pytest.raises(UsageError, match=said) if said else nullcontext():
         read_history(path)
+
+
+@pytest.mark.parametrize(
+    "damaged",
+    [
+        "INFO  jepsen.util - 8 :ok\n:read 39",
+        "INFO  jepsen.util - 8\n:ok :read 39",
+        "INFO  jepsen.util - 8 :okay :read 39",
+        "INFO  jepsen.util - 8 :ok read 39",
+        "INFO  jepsen.util - 9 :info :write 1 INFO  jepsen.util - 8 :ok :read 39",
+        "9\t:invoke\t:write\t1\t8\t:ok\t:read\t39",
+    ],
+)
+def test_a_damaged_operation_in_a_log_is_rejected(tmp_path: Path, damaged: str) -> None:
+    """The result 39 is the only evidence of a stale read. Without it, the history would hold."""
+    with pytest.raises(UsageError, match=r"line [23]"):
+        read(tmp_path, f"INFO  jepsen.util - 8\t:invoke\t:read\tnil\n{damaged}\n")
+
+
+@pytest.mark.parametrize("prefix", ["", "INFO worker: "])
+def test_a_line_of_a_log_does_not_hide_the_json_after_it(tmp_path: Path, prefix: str) -> None:
+    call, end = (json.dumps({"process": 0, "type": it, "f": "read"}) for it in ("invoke", "ok"))
+    [operation] = read(tmp_path, f"{call}\nINFO reconnecting\n{prefix}{end}\n")
+    assert operation.returned is not None

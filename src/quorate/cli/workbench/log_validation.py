@@ -10,6 +10,12 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.input_limits import (
+    JSON_DEPTH_MAX,
+    RECORDING_BYTES_MAX,
+    check_json_depth,
+    read_input,
+)
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.protocols import configured
@@ -86,7 +92,7 @@ def follow_log(
 def _read(log: Path) -> list[bytes]:
     """Return the lines of a log."""
     try:
-        return log.read_bytes().splitlines()
+        return read_input(log, RECORDING_BYTES_MAX).splitlines()
     except OSError as error:
         raise UsageError(f"cannot read {log}: {error.strerror}") from error
 
@@ -104,6 +110,7 @@ def _objects(log: Path, lines: Sequence[bytes]) -> Iterator[tuple[int, dict[str,
 
 
 def _object(line: bytes) -> dict[str, Any]:
+    check_json_depth(line, JSON_DEPTH_MAX)
     try:
         return msgspec.json.decode(line, type=dict[str, Any])
     except msgspec.DecodeError:  # it may contain NaN, or begin with a byte order mark

@@ -15,6 +15,8 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.input_limits import HISTORY_DEPTH_MAX, too_deep
+
 
 class Symbol(msgspec.Struct, frozen=True):
     """A keyword, symbol, character or pattern, as written."""
@@ -52,7 +54,7 @@ class _Prefix(str):
 _TOKEN = re.compile(
     r"""
       ;[^\n]*                                  # a comment
-    | \#?"(?:[^"\\]|\\.)*"                     # a string, or a pattern
+    | \#?"(?:[^"\\]++|\\.)*+"                  # a string, or a pattern
     | \#\{ | [\[\](){}] | \#_
     | \\(?:[^\s,;"\[\](){}\\]+|.)              # a character
     | [^\s,;"\[\](){}\\]+                      # a number, a keyword, a symbol, or #tag
@@ -69,49 +71,56 @@ _ESCAPE = re.compile(r"(?:\\u[0-9a-fA-F]{4})+|\\([0-7]{1,3})|\\.", re.DOTALL)
 def read_edn(text: str) -> Iterator[tuple[int, Any]]:
     """Yield the starting position and the value of each top-level element of `text`.
 
-    Raises NotEdn if the text is not valid EDN.
+    Raises NotEdn if the text is not valid EDN, or is nested too deeply.
     """
     opened: list[tuple[str, list[Any], int]] = []
     items: list[Any] = []
-    begin = 0
+    begin = depth = 0  # a tag counts as a level, because it wraps its value
     for match in _TOKEN.finditer(text):
         token = match[0]
         if not opened and not items:
             begin = match.start()
-        if token in _CLOSING:
-            opened.append((token, items, match.start()))
-            items = []
-            continue
+        is_prefix = token[0] == "#" and (token[1:2].isalpha() or token[1:2] in ("_", ":"))
         try:
+            if (is_prefix or token in _CLOSING) and (depth := depth + 1) > HISTORY_DEPTH_MAX:
+                raise too_deep(HISTORY_DEPTH_MAX)
+            if token in _CLOSING:
+                opened.append((token, items, match.start()))
+                items = []
+                continue
             if token in ("]", ")", "}"):
                 if not opened or _CLOSING[opened[-1][0]] != token:
                     raise ValueError(f"unmatched {token!r}")
                 bracket, outer, _ = opened.pop()
                 value = _collection(bracket, items)
-                items = outer
+                items, depth = outer, depth - 1
             elif token[0] == ";":
                 continue
-            elif token[0] == "#" and (token[1:2].isalpha() or token[1:2] in ("_", ":")):
+            elif is_prefix:
                 items.append(_Prefix(token[1:]))
                 continue
             else:
                 value = _atom(token)
         except ValueError as error:
             raise NotEdn(str(error), match.start()) from None
-        _add(items, value)
+        depth -= _add(items, value)
         if items and not opened and type(items[-1]) is not _Prefix:
             yield begin, items.pop()
     if opened:
         raise NotEdn(f"{opened[-1][0]!r} was never closed", opened[-1][2])
 
 
-def _add(items: list[Any], value: Any) -> None:
+def _add(items: list[Any], value: Any) -> int:
+    """Append a value, after applying the prefixes before it. Returns their number."""
+    applied = 0
     while items and type(items[-1]) is _Prefix:
         tag = items.pop()
+        applied += 1
         if tag == "_":
-            return
+            return applied
         value = Tagged(str(tag), value)
     items.append(value)
+    return applied
 
 
 def _collection(bracket: str, items: list[Any]) -> Any:

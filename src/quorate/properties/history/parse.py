@@ -7,6 +7,7 @@ nemesis and unrelated lines of a log are left out.
 from __future__ import annotations
 
 import gzip
+import io
 import json
 import re
 import sys
@@ -17,6 +18,13 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.input_limits import (
+    HISTORY_DEPTH_MAX,
+    RECORDING_BYTES_MAX,
+    check_json_depth,
+    read_at_most,
+    read_input,
+)
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
@@ -46,7 +54,8 @@ def read_history(
         The operations in the order of their calls, without those that failed.
 
     Raises:
-        UsageError: If the file cannot be read, or is not a history.
+        UsageError: If the file cannot be read, is not a history, has more than 512 MiB, or is
+            nested more than 100 levels deep.
     """
     return operations_of(read_entries(path, independent))
 
@@ -119,22 +128,36 @@ def _by_client(entries: list[Entry]) -> list[Entry]:
 def _text(path: Path | str) -> str:
     """Read the text of a file, which may be compressed. The path `-` means standard input."""
     try:
-        data = sys.stdin.buffer.read() if str(path) == "-" else Path(path).read_bytes()
-        data = gzip.decompress(data) if data.startswith(GZIP) else data
-        return data.decode("utf-16" if data.startswith(UTF_16) else "utf-8-sig")
+        if str(path) == "-":
+            data = read_at_most(sys.stdin.buffer, RECORDING_BYTES_MAX)
+        else:
+            data = read_input(Path(path), RECORDING_BYTES_MAX)
+        if data.startswith(GZIP):
+            data = read_at_most(gzip.GzipFile(fileobj=io.BytesIO(data)), RECORDING_BYTES_MAX)
+        encoding = "utf-16" if data.startswith(UTF_16) else "utf-8-sig"
+        return io.TextIOWrapper(io.BytesIO(data), encoding).read()  # with any kind of line ending
     except (OSError, EOFError, zlib.error) as error:
         raise UsageError(f"cannot read {path}: {getattr(error, 'strerror', 0) or error}") from error
     except UnicodeDecodeError as error:
         raise UsageError(f"{path} must be UTF-8 text: {error.reason}") from error
 
 
-_MAPS = re.compile(r"(?:\s|;[^\n]*\n)*(?:[\[(]\s*)?(?:\{\s*:|#\w)")
+_MAPS = re.compile(r"(?:\s++|;[^\n]*+\n)*+(?:[\[(]\s*+)?(?:\{\s*:|#\w)")
 """Matches the beginning of a text that consists of EDN maps or records."""
 _LOGGED = re.compile(r"\s*(\d{4}-\d\d-\d\d.*?\s)?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b")
 _KINDS = ":(invoke|ok|fail|info)"
-_OPERATION = re.compile(rf"(?<!\S)(\S+)\t{_KINDS}\t(\S+)(?:\t(.*))?", re.DOTALL)
-_PASTED = re.compile(rf"\s*(\S+)\s+{_KINDS}\s+(\S+)(?:\s+(.*))?", re.DOTALL)
+_OPERATION = re.compile(rf"(?<!\S)(\S++)\t{_KINDS}\t(\S++)(?:\t(.*)|\s*+$)")
+_PASTED = re.compile(rf"\s*+(\S++)\s++{_KINDS}\s++(\S++)(?:\s++(.*))?")
 """Matches an operation whose tabs have become spaces, as happens after copy and paste."""
+_PASTED_IN_LOG = re.compile(rf"(?<!\S)({NEMESIS}|[^\s:{{]\S*+)\s++{_KINDS}\s++(:\S++)(?:\s++(.*))?")
+"""Like `_PASTED`, within a line. It must not match prose, or a printed map such as `:type :ok`."""
+_JSON_TYPE = re.compile(r'"type"\s*+:\s*+"(?:invoke|ok|fail|info)"')
+_JOINED = re.compile(rf"(?<!\S)\d++\s++{_KINDS}\s++:\w")
+_DAMAGED = re.compile(
+    rf"(?:^\s*+|jepsen\.(?:util|print)\W++)\d++\s++(?:{_KINDS}(?!\S)|\S++\s++:)"
+    rf"|(?<!\S)\d++\s++{_KINDS}\s*+$|^\s*+{_KINDS}\s++:"
+)
+"""Matches what is left of an operation in a line that was wrapped or edited."""
 
 
 def _entries(path: Path | str, text: str) -> Iterator[Entry]:
@@ -150,12 +173,12 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
         while at < len(text):
             end = text.index("\n", at)
             line = text[at:end]
-            if line.lstrip().startswith(opening) and not in_log:
-                entries, at = _json(text, at, end)
+            in_log = in_log or _LOGGED.match(line) is not None
+            if _has_json_entry(line) if in_log else line.lstrip().startswith(opening):
+                entries, at = _json(text, text.index("{", at) if in_log else at, end)
                 yield from entries
                 continue
             if line.strip():
-                in_log = in_log or _LOGGED.match(line) is not None
                 yield from _of_line(line, in_log)
             at = end + 1
     except ValueError as error:  # including those of msgspec
@@ -173,31 +196,51 @@ def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
 
     The value may span several lines, and may use Python's extensions to JSON, such as NaN.
     """
+    line = text[at:end]
+    if line.count("[") + line.count("{") > HISTORY_DEPTH_MAX:
+        check_json_depth(line, HISTORY_DEPTH_MAX)
     try:
-        return [_entry_of(text[at:end])], end + 1
+        return [_entry_of(line)], end + 1
     except msgspec.DecodeError:
-        value, end = _any_json(text, end - len(text[at:end].lstrip()))
+        check_json_depth(text, HISTORY_DEPTH_MAX, at)
+        value, end = _any_json(text, end - len(line.lstrip()))
     return msgspec.convert(
         to_json_value(value if isinstance(value, list) else [value]), prepared(list[Entry])
     ), end
 
 
+def _has_json_entry(line: str) -> bool:
+    """Return whether a line of a log has an entry in JSON, as when a program prints both."""
+    return "{" in line and bool(_JSON_TYPE.search(line)) and not _operation_in(line, in_log=True)
+
+
+def _operation_in(line: str, in_log: bool) -> re.Match[str] | None:
+    return _OPERATION.search(line) or (_PASTED_IN_LOG.search if in_log else _PASTED.match)(line)
+
+
 def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
     """Yield the entry in a line, if any. Tabs separate its process, type, function and value."""
-    found = _OPERATION.search(line) or (None if in_log else _PASTED.match(line))
+    # A line that is skipped by mistake may be the only evidence of a violation, and the verdict
+    # would be "holds". So whatever resembles an operation is either read or rejected.
+    found = _operation_in(line, in_log)
     if found is None:
-        if in_log:
+        if in_log and not _DAMAGED.search(line):
             return
         raise ValueError(
             "expected a JSON object, or process, type, function and value separated by tabs"
         )
     process, kind, name, rest = found.groups()
+    rest = rest or ""
+    has_value = kind in ("invoke", "ok")  # others may give a reason, as free text
+    ignored = line[: found.start()], rest.partition("\t")[2] if has_value else rest
+    if any(_JOINED.search(re.sub(r'"[^"]*+"', "", text)) for text in ignored):
+        raise ValueError("expected one operation in a line, got several")
     if process == NEMESIS:
         return
     value = None
-    if kind in ("invoke", "ok"):  # others may give a reason, as free text
+    if has_value:
         try:
-            values = [form for _, form in read_edn((rest or "").partition("\t")[0])]
+            values = [form for _, form in read_edn(rest.partition("\t")[0])]
         except NotEdn as error:
             raise ValueError(str(error)) from None
         if len(values) != 1:

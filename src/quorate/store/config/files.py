@@ -55,6 +55,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, read_file, write_file
+from quorate._util.input_limits import check_toml_depth
 from quorate._util.redaction import Redacted
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
@@ -423,7 +424,9 @@ def _read(
     with explain_os_errors(f"cannot read {path}"):
         content = read_file(path) if path else b""
     try:
-        fields = tomllib.loads(content.decode("utf-8-sig"))
+        text = content.decode("utf-8-sig")
+        check_toml_depth(text)
+        fields = tomllib.loads(text)
         if environ:
             environment.override(fields, cls, environ)
         if cls is Members:  # also accept a replica's own file

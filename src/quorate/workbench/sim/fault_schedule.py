@@ -13,6 +13,13 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.input_limits import (
+    JSON_DEPTH_MAX,
+    SETTINGS_BYTES_MAX,
+    check_json_depth,
+    check_toml_depth,
+    read_input,
+)
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, Note, Receive, Record
@@ -83,12 +90,15 @@ class Scenario(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 def read_scenario(path: Path) -> Scenario:
     """Read a scenario from a TOML or JSON file. Raises UsageError for anything else."""
     try:
+        text = read_input(path, SETTINGS_BYTES_MAX).decode("utf-8-sig")
         if path.suffix == ".json":
-            return msgspec.json.decode(path.read_bytes(), type=prepared(Scenario))
-        return msgspec.toml.decode(path.read_bytes(), type=prepared(Scenario))
+            check_json_depth(text, JSON_DEPTH_MAX)
+            return msgspec.json.decode(text, type=prepared(Scenario))
+        check_toml_depth(text)
+        return msgspec.toml.decode(text, type=prepared(Scenario))
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+    except (ValueError, msgspec.DecodeError) as error:
         raise UsageError(f"{path} is not a scenario: {error}") from error
 
 

@@ -9,6 +9,14 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.files import explain_os_errors
+from quorate._util.input_limits import (
+    JSON_DEPTH_MAX,
+    RECORDING_BYTES_MAX,
+    SETTINGS_BYTES_MAX,
+    check_json_depth,
+    read_input,
+)
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import (
@@ -43,10 +51,12 @@ def read_header(path: Path) -> Header:
     """Return the header of a trace file. Raises UsageError if the file is not a Quorate trace."""
     try:
         with path.open("rb") as file:
-            header = msgspec.json.decode(file.readline(), type=prepared(Header))
+            line = file.readline(SETTINGS_BYTES_MAX)
+        check_json_depth(line, JSON_DEPTH_MAX)
+        header = msgspec.json.decode(line, type=prepared(Header))
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+    except (ValueError, msgspec.DecodeError) as error:
         raise UsageError(f"{path} is not a quorate trace: {error}") from error
     if header.format != FORMAT:
         raise UsageError(
@@ -74,20 +84,23 @@ def message_union(messages: tuple[type, ...]) -> Any:
 def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
     """Return the trace in a file whose messages are of the given classes."""
     header = read_header(path)
+    with explain_os_errors(f"cannot read {path}"):
+        data = read_input(path, RECORDING_BYTES_MAX)
     kinds = message_union(messages)
 
     records = []
     notes = []
-    lines = path.read_bytes().split(b"\n")[:-1]  # a full disk may cut off the last line
+    lines = data.split(b"\n")[:-1]  # a full disk may cut off the last line
     for number, line in enumerate(lines[1:], start=2):
         try:
+            check_json_depth(line, JSON_DEPTH_MAX)
             raw = value_of(line)
             if "note" in raw:
                 notes.append(msgspec.convert(raw, prepared(Note)))
                 continue
             typed = {"event": _event(raw["event"], kinds), "lost": tuple(raw.get("lost", ()))}
             records.append(Record(**raw | typed))
-        except (msgspec.DecodeError, UnicodeDecodeError, KeyError, TypeError) as error:
+        except (ValueError, msgspec.DecodeError, KeyError, TypeError) as error:
             raise UsageError(f"{path}, line {number}: invalid trace record ({error})") from error
     return Trace(header, tuple(records), tuple(notes))
 

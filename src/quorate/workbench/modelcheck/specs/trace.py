@@ -10,6 +10,13 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._util.files import explain_os_errors
+from quorate._util.input_limits import (
+    JSON_DEPTH_MAX,
+    RECORDING_BYTES_MAX,
+    check_json_depth,
+    read_input,
+)
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.kernel import Map
@@ -66,9 +73,12 @@ def _with_sorted_sets(value: Any) -> Any:
 
 def read_spec_trace(path: Path) -> SpecTrace:
     """Read a trace from a JSON file. Raises UsageError if the file is damaged."""
+    with explain_os_errors(f"cannot read {path}"):
+        data = read_input(path, RECORDING_BYTES_MAX)
     try:
-        trace = msgspec.json.decode(path.read_bytes(), type=prepared(SpecTrace))
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+        check_json_depth(data, JSON_DEPTH_MAX)
+        trace = msgspec.json.decode(data, type=prepared(SpecTrace))
+    except (ValueError, msgspec.DecodeError) as error:
         raise UsageError(f"{path} is not the trace of a specification: {error}") from error
 
     if trace.format != FORMAT:
