@@ -137,3 +137,28 @@ def test_files_in_the_current_directory_do_not_hide_python_modules(
     command = [sys.executable, "-m", module, *["serve", "--config"][: 2 * (module == "quorate")]]
     ran = subprocess.run([*command, "n1.toml"], capture_output=True, text=True, cwd=tmp_path)
     assert ran.stderr == "quorate: cannot read n1.toml: No such file or directory\n"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (("put", "a", "1", "--ttl", "1M"), "30d"),
+        (("limits", "--quota", "0"), "got 0"),
+        (("backup", "backups/"), "backups/"),
+        (("backup", "", "--keep", "1"), "empty"),
+        (("objects", "export", "shop", "exports/"), "exports/"),
+        (("lease", "revoke", "--user", ""), "--user"),
+    ],
+)
+def test_an_argument_that_would_mean_something_else_is_rejected(
+    quorate: Quorate,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    arguments: tuple[str, ...],
+    message: str,
+) -> None:
+    """These would be a minute, no room at all, a file, this directory, and every lease."""
+    monkeypatch.chdir(tmp_path)
+    code, _, err = quorate(*arguments, "--endpoints", "127.0.0.1:1")
+    assert (code, list(tmp_path.iterdir())) == (BAD_ARGUMENTS, [])
+    assert message in err

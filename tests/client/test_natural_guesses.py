@@ -104,6 +104,10 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
     def statement() -> None:
         client.lock("report")
 
+    def fenced_statement() -> None:
+        with lock:
+            lock.fenced()
+
     def async_statement() -> None:
         other.semaphore("report", 2)
 
@@ -115,6 +119,7 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
         ("lifespan", other.lifespan),
         ("temporary_store", temporary_store),
         ("lock", statement),
+        ("fenced", fenced_statement),
         ("semaphore", async_statement),
     ]:
         with pytest.warns(RuntimeWarning, match=name):
@@ -262,3 +267,21 @@ def test_true_is_not_a_duration(client: Client) -> None:
         client.lock("report", wait=True)
     with client.lock("report", wait=False):
         pass
+
+
+def test_a_cron_step_beyond_its_field_is_rejected(client: Client) -> None:
+    """Every 90 minutes would become every 60, but every 60 minutes means what it says."""
+    for expression in "*/90 * * * *", "0 */36 * * *", "0 0 */45 * *", "0 0 1 1-12/18 *":
+        with pytest.raises(InvalidValue, match="every"):
+            client.cron(expression)
+    for expression in "*/60 * * * *", "0 */24 * * *", "@daily":
+        client.cron(expression, name=expression)(lambda: None)
+
+
+def test_a_quota_of_zero_is_rejected(client: Client) -> None:
+    """It is meant as "no limit", and would reject every put."""
+    for mistake in lambda: client.set_limits(quota_bytes=0), lambda: client.users.set_quota("a", 0):
+        with pytest.raises(InvalidValue, match="got 0"):
+            mistake()
+    client.set_limits(history_changes=0)
+    client.put("colour", "green")

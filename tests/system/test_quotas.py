@@ -81,7 +81,7 @@ def test_clients_continue_when_their_sessions_have_no_room(
         async with connect(token) as web, connect(token) as late:
             for number in range(30):
                 await web.put(f"web/{number}", "")
-            await root.users.set_quota("web", 0)
+            await root.users.set_quota("web", 1)
             await asyncio.gather(*(web.delete("web/none") for _ in range(10)))
             with pytest.raises(QuotaExceeded):
                 await late.delete("web/0")

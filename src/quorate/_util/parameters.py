@@ -16,6 +16,7 @@ module uses only what click documents, so that it works with the version that an
 from __future__ import annotations
 
 import inspect
+import os
 from collections.abc import Callable
 from enum import Enum
 from pathlib import Path
@@ -109,6 +110,23 @@ class FunctionCommand(click.Command):
             formatter.write(f"\n{self.epilog}\n")
 
 
+class _PathType(click.Path):
+    """Rejects the texts whose meaning would change when they become a `Path`."""
+
+    def __init__(self, *, is_file: bool) -> None:
+        super().__init__(path_type=Path)
+        self._is_file = is_file
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Any:
+        """Return the path, or fail."""
+        if value == "":  # as from an unset variable of the shell
+            self.fail("the path is empty; for the current directory, pass .", param, ctx)
+        # Each backup to `backups/` is meant to go into that directory, and not to be named so.
+        if self._is_file and str(value).endswith(("/", os.sep)) and not Path(value).is_dir():
+            self.fail(f"no such directory: {value}; create it, or name a file", param, ctx)
+        return super().convert(value, param, ctx)
+
+
 class _ParameterValues:
     """What the annotation and the default of a parameter say about its values."""
 
@@ -125,13 +143,13 @@ class _ParameterValues:
         elif issubclass(self.item, Enum):
             self.choices = {member.value: member for member in self.item}
 
-    def click_type(self, least: float | None, most: float | None) -> Any:
+    def click_type(self, least: float | None, most: float | None, metavar: str | None) -> Any:
         if self.choices:
             return click.Choice(list(self.choices))
         if least is not None or most is not None:
             bounded: Any = click.IntRange if self.item is int else click.FloatRange
             return bounded(least, most)
-        return click.Path(path_type=Path) if self.item is Path else self.item
+        return _PathType(is_file=metavar == "FILE") if self.item is Path else self.item
 
     def click_default(self) -> dict[str, Any]:
         if self.is_required:  # some versions of click take even `default=None` for a value
@@ -155,7 +173,7 @@ def _argument(
 ) -> click.Argument:
     return click.Argument(
         [name],
-        type=values.click_type(argument.min, None),
+        type=values.click_type(argument.min, None, metavar),
         nargs=-1 if values.is_list else 1,
         metavar=metavar if values.is_required else f"[{metavar}]",
         callback=lambda _context, _parameter, parsed: values.convert(parsed),
@@ -175,7 +193,9 @@ def _option(name: str, option: Option, values: _ParameterValues) -> click.Option
         settings["is_flag"] = True
     else:
         flags = option.flags or [f"--{flag}"]
-        settings["type"] = option.parser or values.click_type(option.min, option.max)
+        settings["type"] = option.parser or values.click_type(
+            option.min, option.max, option.settings.get("metavar")
+        )
         settings["metavar"] = METAVARS.get(values.item)
     settings |= option.settings
     return click.Option([name, *flags], multiple=values.is_list, callback=convert, **settings)

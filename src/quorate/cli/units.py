@@ -25,6 +25,10 @@ BYTES = {
 
 def parse_time(text: object) -> float:
     """Return the seconds of a duration such as 90 or 2m. Raises click.BadParameter."""
+    if str(text).endswith("M"):
+        raise click.BadParameter(
+            f"M could mean minutes or months, got {text!r}; write minutes as 30m, or days as 30d"
+        )
     return _parse(text, SECONDS, "expected seconds, or a duration such as 30m, 12h or 90d")
 
 

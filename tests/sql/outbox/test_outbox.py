@@ -7,6 +7,7 @@ import contextlib
 import queue
 import sqlite3
 import threading
+import time
 import uuid
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -17,7 +18,7 @@ from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, Client, HealthReason, UsageError
+from quorate import AsyncClient, Client, HealthReason, InvalidValue, UsageError
 from quorate.sql import (
     Outbox,
     OutboxMessage,
@@ -83,7 +84,10 @@ def test_messages_and_inbox_ids_belong_to_the_transaction(
     async def prune(connection: Any) -> None:
         for function in (prune_inbox, prune_outbox):
             assert await resolve(function(connection, older_than=3600)) == 0
-            assert await resolve(function(connection, older_than=-1)) == 1
+            with pytest.raises(InvalidValue, match="older_than"):  # it would delete every row
+                await resolve(function(connection, older_than=-3600))
+            time.sleep(0.002)  # the times are milliseconds
+            assert await resolve(function(connection, older_than=0)) == 1
 
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
     run(prepare)

@@ -377,3 +377,61 @@ def test_the_work_of_a_delivery_does_not_grow_with_the_outbox() -> None:
             return len(executed)
 
     assert steps(1000) < 1.5 * steps(20)
+
+
+def due_times(database: Any, *days: int) -> list[datetime | None]:
+    """Do a relay's step at each of these days from now, and return the times that it enqueues."""
+    now = time.time()
+    for day in days:
+        with mock.patch("time.time", return_value=now + day * DAY_S), database:
+            enqueue(database)
+    return [message.scheduled for message in OUTBOX.waiting(database)]
+
+
+def test_an_interval_is_counted_from_its_start() -> None:
+    """A weekly message for a given time keeps that weekday and hour, and not those of 1970."""
+    week = timedelta(days=7)
+    start = datetime.now(UTC).replace(microsecond=1000) + timedelta(days=3)
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        OUTBOX.send(database, "digest", at=start, repeat=week, name="digest")
+        OUTBOX.send(database, "bill", delay=30 * DAY_S, repeat=30 * DAY_S, name="bill")
+        bill = OUTBOX.scheduled(database)[1].scheduled
+        assert timedelta(days=26) < bill - start < timedelta(days=28)
+        assert due_times(database, 2, 4, 11) == [start, start + week]
+        assert OUTBOX.scheduled(database)[0].scheduled == start + 2 * week
+
+
+@pytest.mark.parametrize("offset", ["", ',"offset_ms":5'])
+def test_a_time_that_an_earlier_release_has_stored_is_kept(offset: str) -> None:
+    """The release 0.1.0 stores a multiple of the interval, even if the message has an offset."""
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        OUTBOX.send(database, "digest", repeat=DAY_S, name="digest")
+        [first] = OUTBOX.scheduled(database)
+        stored = f'{{"interval_s":86400.0{offset}}}'
+        database.execute(f"UPDATE {schema.SCHEDULED} SET repetition = ?", [stored])
+        with mock.patch("time.time", return_value=first.scheduled.timestamp() + 0.002):
+            assert enqueue(database) == ["digest"]
+        [following] = OUTBOX.scheduled(database)
+        wait = timedelta(milliseconds=5) if offset else timedelta(days=1)
+        assert following.scheduled == first.scheduled + wait
+
+
+def test_the_id_from_send_cancels_a_message() -> None:
+    """That holds with or without a name, and after a repeating message has got its next id."""
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        ids = [
+            OUTBOX.send(database, "", delay=9 * DAY_S),
+            OUTBOX.send(database, "", delay=9 * DAY_S, name="survey"),
+            OUTBOX.send(database, "", repeat=DAY_S, name="digest"),
+        ]
+        assert len(due_times(database, 2)) == 1
+        for left, id in zip((2, 1, 0), ids, strict=True):
+            assert not Outbox("other").cancel(database, id)
+            assert OUTBOX.cancel(database, id)
+            assert not OUTBOX.cancel(database, id)
+            assert len(OUTBOX.scheduled(database)) == left
+        with pytest.raises(InvalidValue, match="60"):
+            OUTBOX.send(database, "", repeat="*/90 * * * *", name="digest")

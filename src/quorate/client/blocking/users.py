@@ -83,6 +83,7 @@ class Users:
 
         Raises:
             InvalidArgument: If the role does not exist or is `admin`, or the quota is negative.
+            InvalidValue: If the quota is 0.
         """
         self._loop.call(self._async.set_quota(role, quota_bytes))
 

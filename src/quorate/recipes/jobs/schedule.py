@@ -26,6 +26,7 @@ NICKNAMES = {
     "@yearly": "0 0 1 1 *",
     "@annually": "0 0 1 1 *",
 }
+_FIELD_SIZES = {"minutes": 60, "hours": 24, "days": 31, "months": 12, "weekdays": 7}
 _EPOCH = datetime.fromtimestamp(0, UTC).replace(tzinfo=None)
 
 
@@ -136,6 +137,22 @@ class CronSchedule:
 
 parse_cron = lru_cache(CronSchedule)
 """The schedule of an expression and a time zone, which is parsed only once."""
+
+
+def checked_cron(text: str) -> str:
+    """Return an expression that a program has passed. Raises InvalidValue if a step is too large.
+
+    A step starts again with its field, so "*/90 * * * *" is due every 60 minutes. `parse_cron`
+    accepts such a step, because a stored schedule may have one.
+    """
+    for field, (unit, size) in zip(text.split(), _FIELD_SIZES.items(), strict=False):
+        for step in re.findall(r"/(\d{1,9})", field):
+            if int(step) > size:
+                raise InvalidValue(
+                    f"a step of {unit} in a cron expression must be at most {size}, got {text!r}; "
+                    "for a longer time between runs, use an interval, as with every()"
+                )
+    return text
 
 
 def timestamp_of(time: datetime, name: str) -> float:

@@ -14,7 +14,7 @@ from quorate.sql.outbox.schema import (
     now_ms,
     require_transaction,
 )
-from quorate.store.api.values import Duration, seconds
+from quorate.store.api.values import Duration, nonnegative_seconds
 
 
 @overload
@@ -109,7 +109,7 @@ def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
     Raises:
         InvalidType: If the driver or the database is not supported.
     """
-    limit = now_ms() - int(seconds(older_than) * 1000)
+    limit = now_ms() - int(nonnegative_seconds(older_than, "older_than") * 1000)
     sql = adapt(connection)
     return sql.run(sql.execute(f"DELETE FROM {INBOX} WHERE received < ?", limit))
 
