@@ -6,12 +6,15 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+from urllib.parse import quote
 
 import pytest
 
+import quorate
 from support.contrib.django_project import manage, write_project
+from support.servers.pgbouncer import PgBouncer
 from support.servers.ports import HOST
-from support.servers.postgres import PASSWORD, ROLE, Postgres
+from support.servers.postgres import PASSWORD, ROLE, Postgres, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S
 
@@ -101,3 +104,24 @@ def test_a_wrong_alias_or_engine_is_explained() -> None:
     assert "secret" not in alias
     assert "django.db.backends.sqlite3" in engine
     assert "ENDPOINTS and DATABASE" in both
+
+
+def test_assume_role_passes_a_pooler(postgres_server: Postgres) -> None:
+    """PgBouncer rejects a role among the parameters of a login, so the store must use SET ROLE."""
+    database = postgres_server.create_role_database()
+    owner = f"Owner of {database.name}"
+    database.sql(
+        f'CREATE ROLE "{owner}" ROLE {ROLE}',
+        f'GRANT CREATE ON DATABASE {database.name} TO "{owner}"',
+    )
+    with PgBouncer(postgres_server, pool_mode="session") as pooler:
+        url = f"{role_url(database, pooler.port)}?assume_role="
+        with quorate.Client(url + quote(owner), timeout=HANG_S) as client:
+            client.put("key", "value")
+        with (
+            quorate.Client(url + "missing", timeout=HANG_S) as client,
+            pytest.raises(quorate.Unauthenticated, match="assume_role"),
+        ):
+            client.get("key")
+    owners = database.sql("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'quorate'")
+    assert owners == [(owner,)]

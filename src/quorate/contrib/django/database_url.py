@@ -48,9 +48,7 @@ def url_of_alias(alias: object, schema: str | None = None) -> str:
     for name in ("HOST", "PORT", "USER", "PASSWORD"):
         if database[name]:
             parameters[name.lower()] = database[name]
-    if role := options.get("assume_role"):
-        escaped = role.replace("\\", "\\\\").replace(" ", "\\ ")
-        parameters["options"] = f"{parameters.get('options', '')} -c role={escaped}".strip()
+    parameters["assume_role"] = options.get("assume_role") or None
     parameters["schema"] = schema
     given = {name: value for name, value in parameters.items() if value is not None}
     query = urlencode(given, quote_via=quote)

@@ -3,8 +3,8 @@
     postgresql://USER:PASSWORD@host1,host2:5432/DATABASE?sslmode=verify-full&store=NAME
 
 The syntax and the parameters are libpq's, and libpq takes whatever is missing from its environment
-variables and files. Quorate adds the parameters `store`, `schema` and `failover_grace`, and
-accepts the spellings of SQLAlchemy and asyncpg.
+variables and files. Quorate adds the parameters `store`, `schema`, `failover_grace` and
+`assume_role`, and accepts the spellings of SQLAlchemy and asyncpg.
 
 This module parses the URL itself, because libpq quotes a malformed URL, with its password.
 """
@@ -44,7 +44,7 @@ _MALFORMED = (
 _RENAMED = {"ssl": "sslmode", "timeout": "connect_timeout", "database": "dbname"}
 """The parameters of asyncpg for which libpq has another name."""
 _SSL_MODES = {"true": "require", "1": "require", "false": "disable", "0": "disable"}
-_OF_DRIVERS = {
+OF_DRIVERS = {
     "async_fallback",
     "command_timeout",
     "max_cacheable_statement_size",
@@ -68,6 +68,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
         schema: The schema that has the tables.
         source: Supplies the URL for each new connection, if it can change.
         access: What reads may write. Only commands restrict this.
+        role: The role that each connection assumes after its login, or "".
     """
 
     parameters: tuple[tuple[str, str], ...]
@@ -76,6 +77,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
     schema: str = DEFAULT_SCHEMA
     source: UrlSource | None = None
     access: StoreAccess = StoreAccess.FULL
+    role: str = ""
 
     def __post_init__(self) -> None:
         check_name("store", self.store)
@@ -121,7 +123,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
         }
         found = {name: value for name, value in found.items() if value}
         for name, value in options:
-            if name != "host" and name not in _OF_DRIVERS:
+            if name != "host" and name not in OF_DRIVERS:
                 mode = _SSL_MODES.get(value.lower(), value) if name == "ssl" else value
                 found[_RENAMED.get(name, name)] = mode
         found = {name: unquote(value) for name, value in found.items()}
@@ -137,7 +139,8 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
         grace_s = None if grace is None else _seconds(grace)
         if source is not None:
             found.pop("password", None)
-        return cls(tuple(found.items()), store, grace_s, schema, source)
+        role = found.pop("assume_role", "")
+        return cls(tuple(found.items()), store, grace_s, schema, source, role=role)
 
     def refreshed(self) -> PostgresUrl:
         """Return the URL that the source supplies now, with its password. This may block.
