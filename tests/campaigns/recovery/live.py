@@ -243,12 +243,7 @@ def main(pattern: str = "") -> None:
     ]
     print(json.dumps({"rows": rows}, indent=1))
     for (store, fault), recovery in results.items():
-        if (store, fault) == ("etcd", LastingFault.SLOW_FLUSHES):
-            # On a real etcd, the job then sometimes waits for minutes, and the lock is sometimes
-            # lost. The cause is unknown, so the guarantees promise no bound for jobs and locks.
-            recovery.check_calls(store, fault)
-        else:
-            recovery.check(store, fault)
+        recovery.check(store, fault)
 
 
 if __name__ == "__main__":

@@ -58,7 +58,7 @@ class Bounds(NamedTuple):
             if store == "pbft":
                 return cls(30, 180, 90)
             if store == "etcd":  # a renewal needs a linearizable read, which can take 20 s there
-                return cls(20, 90, 90)  # on a real etcd, only the first bound is promised
+                return cls(20, 90, 90)
             return cls(20, 60, 45) if store == "paxos" else cls(15, 45, 20)
         if fault is LastingFault.DEAD_WORKERS:
             return cls(10, TAKEOVER_S, 20)
@@ -84,14 +84,9 @@ class Recovery(NamedTuple):
 
     def check(self, store: str, fault: LastingFault) -> None:
         """Raise Violated unless this is within the bounds."""
-        self.check_calls(store, fault)
-        if self.jobs_s > Bounds.of(store, fault).jobs_s or not self.is_lock_kept:
-            raise Violated("recovery", f"{store} with {fault}: {self}")
-
-    def check_calls(self, store: str, fault: LastingFault) -> None:
-        """Like `check`, but ignore the job and the lock."""
-        is_late = self.calls_s > Bounds.of(store, fault).calls_s
-        if is_late or (fault.only_delays and self.failed_calls):
+        bounds = Bounds.of(store, fault)
+        is_late = self.calls_s > bounds.calls_s or self.jobs_s > bounds.jobs_s
+        if is_late or not self.is_lock_kept or (fault.only_delays and self.failed_calls):
             raise Violated("recovery", f"{store} with {fault}: {self}")
 
 
