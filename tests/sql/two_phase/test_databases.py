@@ -34,6 +34,7 @@ class Server:
         self.dialect = mock.Mock(
             missing_table=PostgreSql.missing_table,
             duplicate_key=PostgreSql.duplicate_key,
+            finished_elsewhere=PostgreSql.finished_elsewhere,
             with_short_lock_timeout=lambda statement: statement,
         )
         self.dialect.problems.return_value = []
@@ -100,11 +101,11 @@ def test_only_the_branches_of_quorate_are_listed(server: Server, database: Datab
 def test_a_failure_to_finish_one_branch_does_not_skip_the_others(
     server: Server, database: Database
 ) -> None:
-    server.dialect.detach.return_value = ["a", "b"]
-    server.dialect.finish.side_effect = [LOST, None]
-    database.take_over({"a": True, "b": False, "attached": True})
-    expected = [mock.call("a", commit=True), mock.call("b", commit=False)]
-    assert server.dialect.finish.mock_calls == expected
+    """Another process has finished branch b, which is no failure."""
+    server.dialect.detach.return_value = ["a", "b", "c"]
+    server.dialect.finish.side_effect = [LOST, errors.UndefinedObject(), None]
+    assert database.take_over({"a": True, "b": True, "c": False, "attached": True}) == {"a": LOST}
+    assert server.dialect.finish.mock_calls[2:] == [mock.call("c", commit=False)]
 
 
 def test_only_a_well_formed_key_gets_into_the_statement_that_deletes_old_ones(

@@ -217,8 +217,8 @@ def test_mariadb_detaches_a_branch_only_a_while_after_its_connection_has_ended(
 def test_a_connection_without_a_supported_driver_is_unsuitable() -> None:
     asyncpg = type("Connection", (), {"__module__": "asyncpg", "is_in_transaction": None})
     pg8000 = mock.Mock(driver_connection=object())
-    for connection in object(), asyncpg():
-        with pytest.raises(DatabaseUnsuitable, match=f"got {type(connection).__name__}"):
+    for connection, named in (object(), "got object"), (asyncpg(), "asyncpg.*SQLAlchemy"):
+        with pytest.raises(DatabaseUnsuitable, match=named):
             dialect_of(connection)
     with (
         mock.patch("quorate.sql.two_phase.dialects.adapt", return_value=pg8000),

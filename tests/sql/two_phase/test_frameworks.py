@@ -10,6 +10,7 @@ from collections.abc import AsyncIterator, Iterator
 from typing import Any
 
 import aiomysql
+import asyncpg
 import psycopg
 import pymysql
 import pytest
@@ -21,6 +22,7 @@ import quorate
 import quorate.sql
 from quorate.sql import Coordinator, DatabaseUnsuitable, Outcome
 from support.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
+from support.waiting import HANG_S
 
 
 class Base(DeclarativeBase):
@@ -199,6 +201,82 @@ def test_async_sessions_and_connections(
 
     asyncio.run(main())
     assert accounts.moved() == (5, 5)
+
+
+async def write_raw(driver: Any, statement: str, *, is_nested: bool) -> None:
+    """Execute a statement on the connection of asyncpg, psycopg or aiomysql."""
+    if hasattr(driver, "query"):
+        return await (await driver.cursor()).execute(statement)
+    async with driver.transaction() if is_nested else contextlib.nullcontext():
+        await driver.execute(statement)
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+@pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
+def test_a_first_write_through_the_driver_is_part_of_the_transaction(
+    accounts: Accounts, coordinator: Coordinator, driver: str, is_nested: bool
+) -> None:
+    """SQLAlchemy sees no statement here. Of the four transfers, the first is aborted, and the third
+    repeats a key. The driver's own `transaction()` must become a savepoint."""
+
+    async def transfer(connections: list[Any], key: str, *, fails: bool = False) -> None:
+        drivers = [(await each.get_raw_connection()).driver_connection for each in connections]
+        async with coordinator.transaction(key=key) as tx:
+            for connection in connections:
+                tx.enlist(connection)
+            for raw, statement in zip(drivers, (WITHDRAW, DEPOSIT), strict=True):
+                await write_raw(raw, statement.format(0), is_nested=is_nested)
+            if fails:
+                raise LookupError
+
+    async def main() -> None:
+        async with (
+            async_engines(accounts, driver) as (one, other),
+            one.connect() as here,
+            other.connect() as there,
+        ):
+            with pytest.raises(LookupError):
+                await transfer([here, there], "a", fails=True)
+            assert accounts.moved() == (0, 0)
+            for key in "a", "a", "b":
+                await transfer([here, there], key)
+            async with coordinator.transaction() as tx:
+                tx.enlist(here)  # and is not used, but is an ordinary connection afterwards
+            await here.exec_driver_sql(WITHDRAW.format(0))
+            await here.commit()
+
+    asyncio.run(main())
+    assert accounts.moved() == (3, 2)
+
+
+def test_a_plain_asyncpg_connection_is_told_to_use_sqlalchemy(
+    accounts: Accounts, coordinator: Coordinator
+) -> None:
+    async def main() -> None:
+        connection = await asyncpg.connect(accounts.postgres.url())
+        with pytest.raises(DatabaseUnsuitable, match=r"asyncpg.*SQLAlchemy"):
+            async with coordinator.transaction() as tx:
+                await tx.enlist(connection)
+        await connection.close()
+
+    asyncio.run(main())
+
+
+def test_a_rollback_that_fails_is_retried_on_the_coordinators_connection(
+    accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """All connections break after both votes, and the store rejects the decision, as after a
+    failover. No recovery is running, and yet no branch may stay prepared."""
+
+    def fail_over(*_: object) -> None:
+        cut(accounts)
+        raise quorate.Unavailable("the store has failed over")
+
+    monkeypatch.setattr("quorate.sql.two_phase.commit.ROLLBACK_S", HANG_S)
+    monkeypatch.setattr("quorate.sql.two_phase.decision_log.DecisionLog.decide", fail_over)
+    with pytest.raises(quorate.sql.Aborted), coordinator.transaction() as tx:
+        accounts.move(tx)
+    assert (accounts.prepared(), accounts.moved()) == ([], (0, 0))
 
 
 def test_connections_of_asynchronous_drivers(accounts: Accounts, coordinator: Coordinator) -> None:

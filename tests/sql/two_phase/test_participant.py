@@ -20,6 +20,7 @@ from campaigns.two_phase.uploader import UploadStyle
 from campaigns.two_phase.uploads import Visible, run_trial
 from examples import uploads as example
 from quorate import Client, LocalCluster, UsageError
+from quorate._platform.confined_tree import ConfinedTree
 from quorate.cli import run
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.sql import (
@@ -257,6 +258,34 @@ def test_adoption_does_not_roll_back_what_a_participant_may_have_committed(creat
     with pytest.raises(DatabaseUnsuitable, match=r"q1\.1\.a\.1"):
         create(ledger).resolve("q1.1.a.1", adopt=True)
     assert ledger.prepared
+
+
+@pytest.mark.parametrize("has_begun", [False, True])
+def test_a_directory_can_be_rolled_back_only_until_its_commit_has_begun(
+    create: Create, tmp_path: Path, has_begun: bool
+) -> None:
+    """A transaction of a lost store has prepared two files. With `has_begun`, its process died
+    after the first file had appeared. The rejected rollback must not count as a decision."""
+    directory, id, xid = FileDirectory(tmp_path), "q1.1.a.1", "q1.1.a.1.0"
+    directory.install()
+    staged = directory.begin(xid)
+    for name in "cat.jpg", "cat.json":
+        staged.write(name, b"new")
+    directory.prepare(xid, staged)
+    coordinator = create(directory)
+    if has_begun:
+        with after("replace", sys.exit, ConfinedTree), pytest.raises(SystemExit):
+            directory.commit(xid)
+        assert len(list(tmp_path.glob("cat.*"))) == 1
+        with pytest.raises(UsageError, match=xid):
+            directory.rollback(xid)
+        with pytest.raises(DatabaseUnsuitable, match="--commit"):
+            coordinator.resolve(id, outcome=Outcome.ABORTED)
+        assert coordinator.resolve(id, adopt=True) is Outcome.COMMITTED
+    else:
+        assert coordinator.resolve(id, outcome=Outcome.ABORTED) is Outcome.ABORTED
+    assert len(list(tmp_path.glob("cat.*"))) == 2 * has_begun
+    assert [path.name for path in tmp_path.glob(".quorate-files/*/*")] == []
 
 
 def test_adoption_commits_a_participant_if_a_database_has_committed(

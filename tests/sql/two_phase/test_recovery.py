@@ -23,7 +23,7 @@ from quorate.sql.two_phase import recovery as recovery_module
 from quorate.sql.two_phase.decision_log import CounterRecord, Decision, log_prefix
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.sql.two_phase.ids import TransactionId
-from quorate.sql.two_phase.recovery import Recovery
+from quorate.sql.two_phase.recovery import STUCK_S, Recovery
 from quorate.store.api.messages import STATUS_PREFIX
 from quorate.store.health.registry import HealthRegistry
 from support.servers.server import Database
@@ -268,8 +268,9 @@ class FakeDatabase:
     def prepared(self) -> dict[str, tuple[TransactionId, float | None]]:
         return {name: it for name, it in self.branches.items() if name not in self.ended}
 
-    def take_over(self, commits: dict[str, bool]) -> None:
+    def take_over(self, commits: dict[str, bool]) -> dict[str, Exception]:
         self.ended |= commits
+        return {}
 
     def has_commit_marker(self, id: TransactionId) -> bool:
         return self.has_marker
@@ -374,6 +375,23 @@ def test_resolve_abandons_a_branch_that_it_may_not_end() -> None:
         pytest.raises(DatabaseUnsuitable),
     ):
         recovery.resolve(ID, adopt=False)
+
+
+@pytest.mark.usefixtures("_no_delay_between_retries")
+def test_a_branch_that_outlasts_recovery_without_an_error_is_reported() -> None:
+    """MariaDB skips a branch whose connection belongs to another user, and raises nothing. At
+    first, that looks like a branch that another process is just finishing."""
+    database: Any = FakeDatabase()
+    database.take_over = lambda _: {}
+    decisions = mock.Mock(settle=lambda _: Decision.COMMITTED)
+    recovery = Recovery(decisions, database, DELAY_S, health := HealthRegistry())
+    for elapsed_s, is_reported in (0, False), (STUCK_S / 2, False), (STUCK_S, True):
+        with mock.patch.object(time, "monotonic", return_value=1000 + elapsed_s):
+            recovery.sweep(database)
+        assert bool(health.snapshot().problems) == is_reported
+    database.branches.clear()
+    recovery.sweep(database)
+    assert not health.snapshot().problems
 
 
 def collector_of(record: CounterRecord, database: Any) -> tuple[GarbageCollector, Any]:

@@ -14,7 +14,9 @@ from click.exceptions import Exit
 from quorate._util.parameters import Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
-from quorate.sql.sources import source_dialect
+from quorate.sql.drivers import Dialect
+from quorate.sql.sources import is_alias, source_dialect
+from quorate.sql.urls import parse_sqlite_url
 
 DRIVERS = {"psycopg", "pymysql", "sqlite3", "django"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
@@ -46,10 +48,11 @@ def read_url(argument: str) -> str:
 def read_source(argument: str) -> str:
     """Return the URL or Django alias in an argument, after checking that it can name a database."""
     source = read_url(argument)
-    source_dialect(source)  # rejects what is neither a URL nor an alias
-    path = source.removeprefix("sqlite:///")
-    if path != source and not os.path.exists(path):  # connecting would create it
-        raise UsageError(f"no such SQLite file: {path}")
+    dialect = source_dialect(source)  # rejects what is neither a URL nor an alias
+    if dialect is Dialect.SQLITE and not is_alias(source):
+        path, options = parse_sqlite_url(source)
+        if not (options.get("uri") or os.path.exists(path)):  # connecting would create it
+            raise UsageError(f"no such SQLite file: {path}")
     return source
 
 

@@ -122,8 +122,8 @@ def resolve_command(
         bool,
         Option(
             "--commit",
-            help="Like --adopt, but commit. Use this only if you have checked that every branch "
-            "is prepared or has committed.",
+            help="Like --adopt, but commit. Use this only if a participant has committed, or the "
+            "program was told that the transaction is committed.",
         ),
     ] = False,
     rollback: Annotated[

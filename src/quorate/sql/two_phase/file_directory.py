@@ -4,6 +4,7 @@ The files of a branch form a tree, which moves by renaming:
 
     .quorate-files/incoming/XID/2026/cat.jpg     written by the application
     .quorate-files/prepared/XID/2026/cat.jpg     after `prepare`
+    .quorate-files/prepared/XID/.quorate-files   an empty directory, once `commit` has begun
     2026/cat.jpg                                 after `commit`
 
 A file can be renamed away only once. So any number of processes may commit a branch at the same
@@ -31,6 +32,8 @@ from quorate.errors import InvalidType, InvalidValue, UsageError
 from quorate.sql.two_phase.participant import Participant
 
 STATE_DIRECTORY = ".quorate-files"
+COMMITTING = STATE_DIRECTORY
+"""Marks a tree whose commit has begun. No file of the application can have this name."""
 ABANDONED_S = 3600.0
 """Seconds without a write after which the files of a branch that is not prepared are deleted."""
 DISCARDED = "-discarded"
@@ -237,15 +240,23 @@ class FileDirectory(Participant[StagedFiles]):
             self._check_target(name)
 
     def commit(self, xid: str) -> None:
-        self._move_tree(self._prepared / xid, self._root)
+        tree = self._prepared / xid
+        if self._mark_committing(tree):
+            self._move_entries(tree, self._root)
+            with contextlib.suppress(FileNotFoundError):  # another process was faster
+                if left := self._directory.entries(tree).keys() - {COMMITTING}:
+                    raise OSError(f"{tree / min(left)} could not be moved")
+            self._discard(tree)
         # This raises if the branch only seemed to be gone, as after an unmount.
         self._directory.sync(self._prepared)
 
     def rollback(self, xid: str) -> None:
+        if has_begun_commit(self, xid):
+            raise UsageError(f"branch {xid} cannot be rolled back, because its commit has begun")
         if changes := self._active.pop(xid, None):
             changes._seal()
         self._discard(self._incoming / xid)
-        self._directory.remove(self._prepared / xid)
+        self._discard(self._prepared / xid)
 
     def recover(self) -> list[str]:
         self.identity()  # explains a directory that is not installed
@@ -287,18 +298,33 @@ class FileDirectory(Participant[StagedFiles]):
                 return status is not None
         return True
 
-    def _move_tree(self, source: Path, target: Path) -> None:
-        """Move all files durably, and remove `source`. Other processes may be doing the same."""
+    def _mark_committing(self, tree: Path) -> bool:
+        """Record durably that a tree's commit has begun. Return False if the tree is gone."""
+        # The process dies after the first of two files has appeared, and the store is lost. Without
+        # the mark, the branch would look untouched, and a rollback would delete the second file.
+        try:
+            self._directory.make_directory(tree / COMMITTING, exist_ok=True)
+            self._directory.sync(tree)
+        except FileNotFoundError:
+            return False
+        return True
+
+    def _move_entries(self, source: Path, target: Path) -> None:
+        """Move all files durably. Other processes may be doing the same."""
         directory = self._directory
         try:
             entries = directory.entries(source)
         except FileNotFoundError:
             return
-        if target != self._root:
+        if target == self._root:
+            entries.pop(COMMITTING, None)
+        else:
             directory.make_directory(target, exist_ok=True)
         for name, status in entries.items():
             if is_directory(status):
-                self._move_tree(source / name, target / name)
+                self._move_entries(source / name, target / name)
+                with contextlib.suppress(FileNotFoundError):
+                    directory.remove_directory(source / name)
                 continue
             with contextlib.suppress(FileNotFoundError):
                 self._update_mode(source / name, status, target / name)
@@ -307,8 +333,6 @@ class FileDirectory(Participant[StagedFiles]):
         # died before its own sync. Once the tree is gone, the decision may be deleted, and a file
         # that a power failure put back into the tree would be rolled back.
         directory.sync(target)
-        with contextlib.suppress(FileNotFoundError):
-            directory.remove_directory(source)
 
     def _update_mode(self, staged: Path, status: os.stat_result, target: Path) -> None:
         """Give a staged file the mode of its target, which may have changed since the write."""
@@ -325,13 +349,19 @@ class FileDirectory(Participant[StagedFiles]):
                 files.copy_mode(replaced, file.fileno())
 
     def _discard(self, tree: Path) -> None:
-        """Delete a tree that is not prepared, even if its owner is still running."""
-        # Rename first. Otherwise the owner could prepare a tree from which some files were deleted.
-        discarded = tree.with_name(tree.name.removesuffix(DISCARDED) + DISCARDED)
+        """Delete a tree in one step, even if its owner is still running."""
+        # Rename first. Otherwise a tree from which some files were deleted could still be prepared
+        # or committed, and a committed tree that has lost its mark could be rolled back.
+        discarded = self._incoming / (tree.name.removesuffix(DISCARDED) + DISCARDED)
         if tree != discarded:
             with contextlib.suppress(FileNotFoundError):
                 self._directory.replace(tree, discarded)
         self._directory.remove(discarded)
+
+
+def has_begun_commit(participant: FileDirectory, xid: str) -> bool:
+    """Return whether some files of a prepared branch may have appeared already."""
+    return participant._directory.status(participant._prepared / xid / COMMITTING) is not None
 
 
 def _read_identity(directory: ConfinedTree) -> str:

@@ -15,6 +15,7 @@ from typing import Any
 from quorate._util.deferred_bodies import reject_generator
 from quorate.errors import InvalidType, UsageError
 from quorate.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
+from quorate.sql.two_phase.file_directory import FileDirectory, has_begun_commit
 from quorate.sql.two_phase.ids import TransactionId
 from quorate.sql.two_phase.participant import AnyParticipant, AsyncParticipant, Participant
 
@@ -58,11 +59,23 @@ class ParticipantAdapter:
             names = self._invoke("recover")
             return {name: (id, None) for name in names if (id := TransactionId.parse(name))}
 
-    def take_over(self, commits: Mapping[str, bool]) -> None:
-        """Commit (True) or roll back (False) branches. A failure does not skip the other ones."""
+    def has_begun_commit(self, id: TransactionId) -> bool:
+        """Return whether a prepared branch is partly committed, which only a directory can tell."""
+        if not isinstance(self.participant, FileDirectory):
+            return False
+        names = [name for name, (of, _) in self.prepared().items() if of == id]
+        with self._named_errors("recover"):
+            return any(has_begun_commit(self.participant, name) for name in names)
+
+    def take_over(self, commits: Mapping[str, bool]) -> dict[str, Exception]:
+        """Commit (True) or roll back (False) branches. A failure does not skip the other ones.
+
+        Unlike a database, this raises its failures, and so returns none.
+        """
         with contextlib.ExitStack() as stack:
             for name, commit in commits.items():
                 stack.callback(self.call, "commit" if commit else "rollback", name)
+        return {}
 
     def call(self, method: str, *arguments: object) -> None:
         """Call a method of the participant, and wait until the method has ended."""

@@ -38,6 +38,11 @@ DECIDED_DELAY_S = 0.25
 only milliseconds, and on MariaDB it loses its connection if recovery takes the branch over."""
 MARKER_WAIT_S = 0.25
 """How long to look for a commit marker, in places where it is safe not to find one."""
+STUCK_S = 4.0
+"""How long a branch may outlast recovery's attempts to finish it, before that is reported even
+without an error. Another process may be finishing the branch at the same moment."""
+SWEEP_MAX_S = 5.0
+"""The longest interval between sweeps, so that such a branch is reported soon."""
 
 
 class Outcome(enum.Enum):
@@ -120,10 +125,13 @@ class Recovery:
             resource.name: health.indicator(f"recovery of {resource.name}")
             for resource in self._resources
         }
+        self._stuck = {name: health.indicator(f"recovery of {name}") for name in self._foreign}
+        # For each resource, when a sweep first tried to finish each branch that is still prepared.
+        self._first_tried: dict[str, dict[str, float]] = {}
 
     def close(self) -> None:
         """End the problems that sweeps have reported."""
-        for indicator in self._foreign.values():
+        for indicator in *self._foreign.values(), *self._stuck.values():
             indicator.close()
 
     def sweep(self, resource: ResourceManager) -> bool:
@@ -156,13 +164,28 @@ class Recovery:
                 # prepared belongs to an aborted one, whose PREPARE may have arrived very late.
                 commits[name] = decision is Decision.COMMITTED
         self._report_foreign(resource, foreign)
-        if commits:
-            resource.take_over(commits)
+        self._take_over(resource, commits)
         recent = {name: id for name, (id, _) in branches.items() if name not in overdue}
         if resource.name not in self._found_at_start:
             delays_s = {name: self._delay_at_start_s(id) for name, id in recent.items()}
             self._found_at_start[resource.name] = delays_s
         return any(name in delays_s for name in recent)
+
+    def _take_over(self, resource: ResourceManager, commits: dict[str, bool]) -> None:
+        """Try to finish branches, and report one that fails or keeps being listed."""
+        now, before = time.monotonic(), self._first_tried.get(resource.name, {})
+        tried = self._first_tried[resource.name] = {name: before.get(name, now) for name in commits}
+        failures = resource.take_over(commits) if commits else {}
+        stuck = [name for name in commits if name in failures or now - tried[name] >= STUCK_S]
+        if not stuck:
+            return self._stuck[resource.name].recover()
+        name = stuck[0]
+        self._stuck[resource.name].report(
+            HealthReason.RECOVERY_FAILING,
+            f"cannot {'commit' if commits[name] else 'roll back'} branch {name}, which keeps its "
+            f"locks: {failures.get(name, 'it is still prepared after each attempt')}",
+            _remedy(resource),
+        )
 
     def _delay_at_start_s(self, id: TransactionId) -> float:
         if self._decisions.read(id) in (Decision.UNDECIDED, Decision.FOREIGN):
@@ -235,6 +258,13 @@ class Recovery:
         # raise here, and not count as one that has no commit marker.
         if any(database.has_commit_marker(id) for database in self._databases):
             decision = Decision.COMMITTED
+        elif any(participant.has_begun_commit(id) for participant in self._participants):
+            if outcome is Outcome.ABORTED:
+                raise DatabaseUnsuitable(
+                    f"transaction {id} cannot be rolled back, because some of its files may have "
+                    "appeared already; commit it (--commit on the command line)"
+                )
+            decision = Decision.COMMITTED
         elif self._decisions.was_aborted_before_copy(id):
             decision = Decision.ABORTED
         elif not any(self._branches_of(resource, id) for resource in self._resources):
@@ -261,12 +291,9 @@ class Recovery:
         backoff = Backoff(RETRY_S, RETRY_MAX_S)
         while names := self._branches_of(resource, id):
             if time.monotonic() > deadline:
-                remedy = "connect as the database user that prepared it"
-                if isinstance(resource, ParticipantAdapter):
-                    remedy = "recover() must not list a branch that has ended"
                 raise DatabaseUnsuitable(
                     f"could not finish transaction {id} in {resource.name!r} within "
-                    f"{NETWORK_TIMEOUT_S} s; {remedy}"
+                    f"{NETWORK_TIMEOUT_S} s; {_remedy(resource)}"
                 )
             had_branches = True
             resource.take_over(dict.fromkeys(names, commit))
@@ -305,6 +332,13 @@ class Recovery:
             "it cannot be recovered here",
             "see `quorate tx resolve --help`",
         )
+
+
+def _remedy(resource: ResourceManager) -> str:
+    """Return what to do about a branch that cannot be finished."""
+    if isinstance(resource, ParticipantAdapter):
+        return "recover() must not list a branch that has ended"
+    return "connect as the database user and role that prepared it, or as an administrator"
 
 
 def _require_agreement(id: TransactionId, decision: Decision, outcome: Outcome | None) -> None:
