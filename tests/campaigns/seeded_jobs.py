@@ -151,7 +151,7 @@ async def _succeeds(request: Callable[[str], Awaitable[None]]) -> bool:
     return True
 
 
-def campaign(first: int, end: int) -> dict[str, Any]:
+def campaign(first: int, end: int, scenario: Callable[[World], Any] = scenario) -> dict[str, Any]:
     """Run these seeds, and return the results. Failures are also printed to standard error."""
     seconds = 0.0
     counts = Counter[str]()
@@ -173,4 +173,4 @@ def campaign(first: int, end: int) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(campaign(*map(int, sys.argv[1:3])), indent=1))
+    print(json.dumps(campaign(int(sys.argv[1]), int(sys.argv[2])), indent=1))

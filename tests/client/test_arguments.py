@@ -32,6 +32,7 @@ GOOD: dict[str, Any] = {
     "cls": dict[str, str],
     "permits": 2,
     "revision": 1,
+    "shards": 2,
     "ttl": 60,
 }
 """The arguments of required parameters. Those that are not listed get "1"."""
@@ -82,7 +83,7 @@ async def call(function: Callable[..., Any], changed: str, value: object) -> Non
     result = function(*positional, **named)
     if inspect.isawaitable(result):
         result = await result
-    if function.__name__ in ("singleton", "cron", "every"):
+    if function.__name__ in ("singleton", "sharded", "cron", "every"):
         result(identity)
     elif isinstance(result, quorate.Mirror):
         result.close()

@@ -2,8 +2,8 @@
 
 - `temporary_store` and the pytest fixture `quorate_store` provide a real, empty store.
   `isolate_unittests` gives one to each test of unittest.
-- `job_run` and `singleton_run` build the argument of a job, so that a test can call the job
-  directly. `stop_run` asks such a run to stop.
+- `job_run`, `singleton_run` and `shard_run` build the argument of a job, so that a test can call
+  the job directly. `stop_run` asks such a run to stop.
 - `FaultyCluster` and the pytest fixture `quorate_cluster` provide a cluster of real processes,
   which a test can pause, partition and crash.
 """
@@ -18,13 +18,14 @@ if TYPE_CHECKING:
     from quorate.testing.isolation import isolate_unittests as isolate_unittests
     from quorate.testing.isolation import temporary_store as temporary_store
     from quorate.testing.job_runs import job_run as job_run
+    from quorate.testing.job_runs import shard_run as shard_run
     from quorate.testing.job_runs import singleton_run as singleton_run
     from quorate.testing.job_runs import stop_run as stop_run
 
 _EXPORTS = {
     "quorate.testing.cluster": ("FaultyCluster",),
     "quorate.testing.isolation": ("isolate_unittests", "temporary_store"),
-    "quorate.testing.job_runs": ("job_run", "singleton_run", "stop_run"),
+    "quorate.testing.job_runs": ("job_run", "shard_run", "singleton_run", "stop_run"),
 }
 
 __all__ = [name for names in _EXPORTS.values() for name in names]

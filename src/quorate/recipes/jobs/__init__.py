@@ -1,4 +1,4 @@
-"""Singletons and scheduled jobs: functions that run in only one of many processes.
+"""Singletons, sharded jobs and scheduled jobs: work that only one of many processes does.
 
 Read `state` first, and then `worker`.
 
@@ -14,6 +14,8 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `throttle` | limits the work that an overloaded worker does for the jobs of other workers |
 | `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
 | `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
+| `sharded_job`, `shard` | which shards a worker takes and gives up; its time with one shard |
+| `shard_plan`, `shard_locks` | which worker should have which shard; the locks of the shards |
 | `state` | the state machine of a job, without I/O |
 | `repository` | reads and writes that state atomically |
 | `versions` | which definition of a job is active during a rolling deployment |
@@ -34,6 +36,8 @@ Invariants:
   be retried more often than `attempts` allows.
 - **Only the current holder of the lock starts an attempt** (`Worker.may_start`), and a former
   holder cannot overwrite the result of a later one (`Worker.update_run`).
+- **Shards of different numbers never run together** (`Shard._is_alone`), and a fence rejects the
+  shards of an earlier number (`Layout`).
 - **A worker does not release the lock while its function is running.** The lock can still be lost
   when the lease expires, so a run may execute more than once. Side effects that must happen once
   need a fence or the run's id as an idempotency key.

@@ -14,6 +14,7 @@ import zlib
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from itertools import groupby, islice
+from typing import Annotated
 
 import msgspec
 
@@ -32,6 +33,7 @@ from quorate.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.store.api.errors import LockLost
 from quorate.store.api.values import qualified_name
 
+SHARDS_MAX = 1024
 CATCH_UP_MAX = 1000
 COUNT_MAX = 10_000
 """The most missed times that one record counts. Counting blocks the event loop."""
@@ -67,6 +69,17 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
     max_delay_s: float | None = None
     start: float = 0.0
     jitter_s: float = 0.0
+    shards: Annotated[int, msgspec.Meta(ge=0, le=SHARDS_MAX)] = 0
+
+    @classmethod
+    def sharded(cls, shards: int) -> Definition:
+        """Return the definition of a sharded job. Raises InvalidValue."""
+        if not 1 <= shards <= SHARDS_MAX:
+            raise InvalidValue(f"shards must be in 1..{SHARDS_MAX}, got {shards}")
+        # Quorate 0.1.0 cannot decode a new kind, and ignores `shards`. Its workers would take this
+        # for the definition of their own singleton, and start that beside the shards. So another
+        # field, which a singleton does not use, differs too.
+        return cls(JobKind.SINGLETON, catch_up=0, shards=shards)
 
     @property
     def schedule(self) -> Schedule:
@@ -158,6 +171,19 @@ class DueRun(msgspec.Struct, omit_defaults=True):
         return f"{job}/{time.isoformat(timespec=precision)}Z{suffix}"
 
 
+class Layout(msgspec.Struct, frozen=True):
+    """A period in which a sharded job runs with one number of shards.
+
+    Attributes:
+        store_id: The store that issued the token.
+        token: The fencing token of the first shard that started. It is higher than that of each
+            earlier layout, so a fence can reject the shards of those, whose locks have other names.
+    """
+
+    store_id: int
+    token: int
+
+
 class JobState(msgspec.Struct, omit_defaults=True):
     """All that the store knows about a job, except for its workers and its older records.
 
@@ -185,6 +211,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
             scheduled time.
         last_ended: When the last run that was started got its outcome.
         last_error: Why that run has failed; empty if it has not. Its record may have left the ring.
+        layout: The current layout of a sharded job; None until a shard has started in it.
+        was_sharded: Whether a former definition had shards, whose locks may still be held.
     """
 
     name: str
@@ -209,6 +237,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
     postponements: int = 0
     last_ended: float = 0.0
     last_error: str = ""
+    layout: Layout | None = None
+    was_sharded: bool = False
 
     @property
     def schedule(self) -> Schedule:
@@ -236,6 +266,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         has_new_start = definition.start not in (0, self.definition.start)
         had_schedule = self.definition.kind is JobKind.SCHEDULE
         was_due_at = self.next_scheduled() if has_new_start and had_schedule else math.inf
+        self.was_sharded |= self.definition.shards > 0
+        self.layout = None
         self.definition = definition
         self.generation = generation
         self._start_from(now)
@@ -260,6 +292,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def set_paused(self, is_paused: bool, now: float) -> None:
         """Pause or resume the job. Scheduled times up to `now` are not skipped because of that."""
         self.collect(now)
+        if self.is_paused:  # a maintenance script may have passed a fence with the job's own lock
+            self.layout = None
         self.is_paused = is_paused
         # A trigger overrides a pause, but only one that came before it. Otherwise nothing could
         # stop a run that was triggered by mistake: after a broken lock, it would start again.
@@ -290,6 +324,13 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if not is_served and not self.is_paused:
             self.start_requested = now
             self.trigger(f"start-{round(now * 1000) % 2**32:08x}", now)
+
+    def begin_layout(self, store_id: int, token: int) -> Layout:
+        """Return the layout of a shard that starts with this token, and begin one if needed."""
+        # After a restore or `raise-tokens`, fences may have seen a layout after the stored one.
+        if self.layout is None or self.layout.store_id != store_id:
+            self.layout = Layout(store_id, token)
+        return self.layout
 
     # From the schedule to the queue.
 

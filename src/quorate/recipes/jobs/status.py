@@ -19,7 +19,7 @@ class JobKind(StrEnum):
     """How a job is started.
 
     Attributes:
-        SINGLETON: The job runs continuously, in one process.
+        SINGLETON: The job runs continuously: in one process, or in one for each of its shards.
         SCHEDULE: The job runs at the times of a cron expression or at a fixed interval.
     """
 
@@ -78,8 +78,28 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
                 raise ValueError(f"time must have a time zone and a plausible year, got {time}")
 
 
+class ShardStatus(msgspec.Struct, frozen=True, kw_only=True):
+    """One shard of a sharded job. Times are in UTC.
+
+    Attributes:
+        shard: The number of the shard, from 0.
+        holder: The process that owns the shard, if any.
+        running_since: About when the function started; None if it is not running. With a holder,
+            that means that the function has returned, or is waiting to restart after a failure.
+        failures: How many times in a row the function has failed in that process. It is 0 again
+            once the function has run for 15 seconds.
+        error: The latest of those failures; otherwise empty.
+    """
+
+    shard: int
+    holder: Holder | None = None
+    running_since: datetime | None = None
+    failures: int = 0
+    error: str = ""
+
+
 class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
-    """A singleton or scheduled job, as `jobs` lists it. Times are in UTC.
+    """A singleton, sharded job or scheduled job, as `jobs` lists it. Times are in UTC.
 
     Attributes:
         name: The name of the job.
@@ -105,6 +125,8 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         retrying: Whether an attempt of that run has failed.
         error: Why that attempt has failed, or else why the last run that was started has failed.
             It is empty once a run has succeeded.
+        shards: The shards of a sharded job, in order; empty for any other job. Such a job is
+            running if any shard is, and has the `failures` and the `error` of its worst shard.
     """
 
     name: str
@@ -124,6 +146,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     attempts: int = 1
     retrying: bool = False
     error: str = ""
+    shards: tuple[ShardStatus, ...] = ()
 
 
 def job_argument(name: str, namespace: str) -> str:

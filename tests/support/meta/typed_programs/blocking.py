@@ -113,6 +113,12 @@ def rates() -> float:
     return 1.08
 
 
+@client.sharded("indexer", shards=16)
+def indexer(run: quorate.ShardRun) -> None:
+    assert_type(run.shard % run.shards, int)
+    assert_type(client.jobs.list()[0].shards[0], quorate.ShardStatus)
+
+
 @client.singleton("mailer")
 def mailer(run: quorate.SingletonRun) -> None:
     while run.sleep(1):

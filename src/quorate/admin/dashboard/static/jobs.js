@@ -49,7 +49,7 @@ export class Jobs extends Panel {
     ];
     return [
       row(status.name, cells, { "data-job": status.name }),
-      isOpen && details(status.name, HEADINGS.length, history(runs)),
+      isOpen && details(status.name, HEADINGS.length, owners(summary.shard_groups), history(runs)),
     ];
   }
 
@@ -87,11 +87,14 @@ export class Jobs extends Panel {
   }
 }
 
-// A trigger only restarts a singleton that has returned, or that is waiting after a failure.
-const canTrigger = ({ kind, paused, running_since, workers }) =>
-  kind !== "singleton" || !(paused || running_since || workers === 0);
+// A trigger only restarts a singleton or a shard that has returned, or that is waiting after a failure.
+const canTrigger = ({ kind, paused, running_since, workers, shards }) =>
+  shards.length
+    ? !paused && shards.some((shard) => shard.holder && !shard.running_since)
+    : kind !== "singleton" || !(paused || running_since || workers === 0);
 
-function scheduleOf({ kind, schedule, tz }) {
+function scheduleOf({ kind, schedule, tz, shards }) {
+  if (shards.length) return format.plural(shards.length, "shard");
   if (kind === "singleton") return kind;
   return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
 }
@@ -104,7 +107,7 @@ const stateOf = ({ labels }) => labels.map(({ text, tone }) => badge(text, tone)
 
 function workersOf({ holder, running_since, workers }) {
   if (holder) return `${running_since ? "on" : "lock held by"} ${format.processName(holder)}`;
-  if (workers === null) return "You may not see the workers.";
+  if (workers === null && !running_since) return "You may not see the workers.";
   return workers > 0 && format.plural(workers, "worker");
 }
 
@@ -126,6 +129,13 @@ function bars(runs) {
     return svg("rect", { ...box, rx: 1.5, class: run ? TONES[run.outcome] : "unused" }, title);
   });
   return svg("svg", { class: "bars", width: BAR.count * BAR.step, height: BAR.height }, places);
+}
+
+function owners(groups) {
+  const rows = groups.map(({ owner, label, count, shards, error }) =>
+    row(`${owner} ${shards}`, [owner, badge(label.text, label.tone), `${count}`, shards, error]),
+  );
+  return rows.length > 0 && table(["Owner", "State", "Count", "Shards", "Error"], rows);
 }
 
 function history(runs) {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import re
 import tempfile
@@ -15,7 +16,7 @@ from urllib.parse import unquote
 import msgspec
 
 from quorate.recipes.locks.fencing.files import POLL_S, TokenFile
-from quorate.recipes.locks.fencing.tokens import HEADER, LINEAGE_HEADER, storage_name
+from quorate.recipes.locks.fencing.tokens import HEADER, LAYOUT_HEADER, LINEAGE_HEADER, storage_name
 from quorate.store.api.errors import Fenced, ForeignToken
 
 CHUNK_BYTES = 1 << 18
@@ -64,18 +65,29 @@ class FenceMiddleware:
         header = headers.get(HEADER.lower().encode())
         if scope["type"] != "http" or header is None:
             return await self._app(scope, receive, send)
-        match = re.fullmatch(r"([^:]*):(\d{1,18})", header.decode("latin-1"), re.ASCII)
-        if match is None:
-            reason = f"{HEADER} must have the form NAME:TOKEN, got {header!r}"
-            return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
         lineage = headers.get(LINEAGE_HEADER.lower().encode())
         if lineage is not None and not re.fullmatch(rb"\d{1,18}", lineage):
             reason = f"{LINEAGE_HEADER} must be a number, got {lineage!r}"
             return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
-        lock = _LockFromHeader(unquote(match[1]), int(match[2]), lineage and int(lineage))
+        locks = []
+        for name in HEADER, LAYOUT_HEADER:
+            if (value := headers.get(name.lower().encode())) is None:
+                continue
+            match = re.fullmatch(r"([^:]*):(\d{1,18})", value.decode("latin-1"), re.ASCII)
+            if match is None:
+                reason = f"{name} must have the form NAME:TOKEN, got {value!r}"
+                return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
+            locks.append(
+                _LockFromHeader(unquote(match[1]), int(match[2]), lineage and int(lineage))
+            )
+        lock, *layouts = locks
+        if layouts and layouts[0].name == lock.name:  # the request would wait for itself
+            reason = f"{HEADER} and {LAYOUT_HEADER} must have different names, got {lock.name!r}"
+            return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
         with (
             tempfile.SpooledTemporaryFile(CHUNK_BYTES, dir=str(self._directory)) as body,
             TokenFile(self._directory / storage_name(lock.name)) as file,
+            contextlib.ExitStack() as layout_files,
         ):
             # Read the whole body before taking the file lock. A holder that is paused halfway
             # through its upload would otherwise keep the lock, and block its successor's requests.
@@ -83,12 +95,30 @@ class FenceMiddleware:
             while not file.try_lock():
                 await asyncio.sleep(POLL_S)
             try:
+                for layout in layouts:
+                    shared = TokenFile(self._directory / storage_name(layout.name))
+                    await _share(layout_files.enter_context(shared), layout)
                 file.announce(lock)
             except ForeignToken as error:
                 return await _reject(send, HTTPStatus.CONFLICT, str(error))
             except Fenced as error:
                 return await _reject(send, HTTPStatus.PRECONDITION_FAILED, str(error))
             await self._app(scope, receive, send)
+
+
+async def _share(file: TokenFile, layout: _LockFromHeader) -> None:
+    """Lock the file of a layout, together with the requests of its other shards. Raises Fenced."""
+    while True:
+        if file.try_lock(shared=True):
+            if file.token_at(0) >= layout.token:
+                return file.announce(layout)
+            file.unlock()
+            # The first request of a new layout waits until those of the former one have ended.
+            if file.try_lock():
+                file.announce(layout)
+                file.unlock()
+                continue
+        await asyncio.sleep(POLL_S)
 
 
 async def _buffer_request(receive: Receive, body: IO[bytes]) -> Receive:

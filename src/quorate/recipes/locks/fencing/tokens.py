@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from typing import Protocol
+from typing import NamedTuple, Protocol
 from urllib.parse import quote
 
 from quorate.errors import UsageError
@@ -13,6 +13,7 @@ from quorate.store.api.values import qualified_name
 
 HEADER = "Fencing-Token"
 LINEAGE_HEADER = "Fencing-Lineage"
+LAYOUT_HEADER = "Fencing-Layout"
 
 
 class Fenceable(Protocol):
@@ -31,6 +32,34 @@ class Fenceable(Protocol):
     @property
     def token(self) -> int:
         """The fencing token, which is greater than that of any earlier holder."""
+
+
+class ShardLayout(NamedTuple):
+    """What all shards of a job have in common until their number changes. It is `Fenceable`.
+
+    After such a change, an item belongs to a shard whose lock has another name. A fence that knew
+    only locks would accept both its frozen former owner and its new one. So a fence checks the
+    layout too, as if it were a lock with the job's name that all shards hold together.
+
+    Attributes:
+        name: The name of the job.
+        namespace: The namespace of the job.
+        token: A token that is higher than those of earlier layouts.
+        lineage: The lineage of the store.
+        shard: The number of the shard that presents the layout.
+    """
+
+    name: str
+    namespace: str
+    token: int
+    lineage: int | None
+    shard: int
+
+
+def layout_in(lock: Fenceable) -> ShardLayout | None:
+    """Return the layout of a `ShardRun`, or None for any other lock."""
+    layout = getattr(lock, "_layout", None)
+    return layout if isinstance(layout, ShardLayout) else None
 
 
 def fence_headers(lock: Fenceable) -> dict[str, str]:
@@ -52,10 +81,16 @@ def fence_headers(lock: Fenceable) -> dict[str, str]:
         {'Fencing-Token': 'invoices:...', 'Fencing-Lineage': '...'}
     """
     require_token(lock)
-    headers = {HEADER: f"{quote(fence_name(lock), safe='')}:{lock.token}"}
+    headers = {HEADER: _header_value(lock)}
+    if (layout := layout_in(lock)) is not None:
+        headers[LAYOUT_HEADER] = _header_value(layout)
     if (lineage := lineage_in(lock)) is not None:
         headers[LINEAGE_HEADER] = str(lineage)
     return headers
+
+
+def _header_value(lock: Fenceable) -> str:
+    return f"{quote(fence_name(lock), safe='')}:{lock.token}"
 
 
 def fence_name(lock: Fenceable) -> str:

@@ -1,0 +1,51 @@
+"""The plan that spreads shards evenly, and the stand-ins for workers that do not follow it."""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+
+from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, balanced
+
+
+def test_the_plan_is_even_moves_the_fewest_shards_and_survives_its_own_moves() -> None:
+    """Random owners, of which "gone" is no worker. A move is a release, and then a takeover."""
+    draw = random.Random(0)
+    for _ in range(300):
+        workers = list("abcde"[: draw.randint(1, 5)])
+        candidates = [*draw.sample(workers, draw.randint(1, len(workers))), NOBODY, "gone"]
+        owners = draw.choices(candidates, k=draw.randint(1, 14))
+        plan = balanced(owners, workers)
+        share, extra = divmod(len(owners), len(workers))
+        quotas = [share + (rank < extra) for rank in range(len(workers))]
+        assert sorted((plan.count(worker) for worker in workers), reverse=True) == quotas
+        loads = sorted((owners.count(worker) for worker in workers), reverse=True)
+        assert sum(map(str.__eq__, owners, plan)) == sum(map(min, loads, quotas))
+        while pending := [shard for shard in range(len(plan)) if owners[shard] != plan[shard]]:
+            shard = draw.choice(pending)
+            owners[shard] = draw.choice([NOBODY, plan[shard]])
+            assert balanced(owners, workers) == plan
+
+
+def test_the_free_shards_of_a_late_worker_are_spread_over_the_others() -> None:
+    """The worker "c" has died, but is still registered. It has one second to take its shards."""
+    owners, workers = ["a", "a", "b", "b", NOBODY, NOBODY], "abc"
+    plan, stand_ins = balanced(owners, workers), StandIns(1)
+    for now in 10, 10.9:
+        assert stand_ins.assign(owners, plan, workers, now) == {4: "c", 5: "c"}
+    assert stand_ins.next_deadline == 11
+    assert stand_ins.assign(owners, plan, workers, 11) == {4: "a", 5: "b"}
+    owners[4] = "a"  # but "b" has died too
+    assert stand_ins.assign(owners, plan, workers, 12) == {5: "a"}
+
+
+def test_a_worker_that_is_still_taking_shards_is_not_late() -> None:
+    owners, workers = ["a", "a", "a", NOBODY, NOBODY, NOBODY], "ab"
+    plan, stand_ins = balanced(owners, workers), StandIns(1)
+    for shard, now in (3, 10), (4, 10.9), (5, 11.8):
+        assigned = stand_ins.assign(owners, plan, workers, now)
+        assert Counter(assigned.values()) == {"b": 6 - shard}
+        owners[shard] = "b"
+        stand_ins.note_progress({"b"}, now)
+    assert stand_ins.assign(owners, plan, workers, 20) == {}
+    assert stand_ins.next_deadline is None
