@@ -5,15 +5,16 @@ from __future__ import annotations
 import asyncio
 import re
 import threading
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 from typing import Any
 
 import pytest
 
-from quorate import Fenced, ForeignToken, create_fence, fence
+from quorate import Fenceable, Fenced, ForeignToken, create_fence, fence
 from quorate.errors import UsageError
 from quorate.sql.connection import adapt, resolve
+from quorate.testing import shard_run, singleton_run
 from support.client.helpers import Held
 from support.servers.drivers import ASYNCHRONOUS, DRIVERS
 from support.servers.server import Database
@@ -49,6 +50,57 @@ def test_a_former_holder_is_rejected_and_writes_nothing(
     with pytest.raises(UsageError, match=r"fence\(\)"):
         run(partial(post, Held(7)), begin=False)
     assert run(posted) == [5, 7, 7]
+
+
+@pytest.mark.parametrize("name", DRIVERS)
+def test_the_shards_of_a_former_number_are_rejected(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """The shard `silent` was frozen before its first write, so the table has no row for it."""
+
+    async def write(lock: Fenceable, connection: Any) -> None:
+        await resolve(fence(connection, lock))
+
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    singleton = singleton_run("indexer")
+    first, second, silent = (shard_run("indexer", shard=shard, shards=3) for shard in range(3))
+    new = shard_run("indexer", shard=1, shards=2)
+    for lock in singleton, second, first, second, new, new:
+        run(partial(write, lock))
+    for lock in singleton, first, silent, silent:
+        with pytest.raises(Fenced):
+            run(partial(write, lock))
+
+
+@pytest.mark.parametrize("name", [name for name in DRIVERS if name in ("psycopg", "pymysql")])
+def test_shards_do_not_wait_for_each_other_but_a_new_number_waits_for_them(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """Two transactions of the old number are open at once, and then one of the new begins."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    old = [shard_run("indexer", shard=shard, shards=2) for shard in range(2)]
+    new = shard_run("indexer", shard=0, shards=3)
+    are_open, may_commit = threading.Barrier(3), threading.Event()
+
+    async def write(lock: Fenceable, connection: Any, *, stays: bool = False) -> list[int]:
+        fence(connection, lock)
+        if stays:
+            await adapt(connection).execute("INSERT INTO ledger VALUES (1)")
+            are_open.wait(HANG_S)
+            may_commit.wait(HANG_S)
+        return await posted(connection)
+
+    run(partial(write, old[0]))
+    with ThreadPoolExecutor(3) as pool:
+        writers = [pool.submit(run, partial(write, lock, stays=True)) for lock in old]
+        are_open.wait(HANG_S)
+        reader = pool.submit(run, partial(write, new))
+        wait([reader], timeout=0.3)
+        may_commit.set()
+        assert reader.result() == [1, 1]
+        assert all(writer.result() for writer in writers)
 
 
 @pytest.mark.parametrize("name", DRIVERS)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import closing
@@ -40,8 +41,20 @@ async def test_a_sleep_ends_early_only_for_a_request_to_stop(
     lost_at = time.monotonic() + 2
     lock = mock.Mock()
     type(lock).held = property(lambda _: time.monotonic() < lost_at)
+    type(lock).remaining_s = property(lambda _: lost_at - time.monotonic())
     assert await asyncio.to_thread(SingletonRun(StopSignal(lock)).sleep, seconds) == is_complete
     assert world.now == pytest.approx(min(seconds, 2), abs=0.1)
+
+
+def test_a_sleep_does_not_poll() -> None:
+    """With a valid lease, the thread looks once before it waits, and once after it is woken."""
+    looks = []
+    lock = mock.Mock(remaining_s=3600)
+    type(lock).held = property(lambda _: looks.append(1) or True)  # type: ignore[func-returns-value]
+    signal = StopSignal(lock)
+    threading.Timer(0.3, signal.set, [StopReason.PAUSED]).start()
+    assert not SingletonRun(signal).sleep(3600)
+    assert len(looks) <= 2
 
 
 def publishing_run(loop: asyncio.AbstractEventLoop | None) -> tuple[SingletonRun, mock.Mock]:

@@ -12,10 +12,11 @@ from unittest import mock
 
 import pytest
 
-from quorate import Fenced, ForeignToken, fence_file, fence_headers
+from quorate import Fenced, ForeignToken, ShardRun, fence_file, fence_headers
 from quorate.errors import UsageError
 from quorate.recipes.locks.fencing import files
 from quorate.recipes.locks.fencing.files import TokenFile
+from quorate.testing import shard_run
 from support.client.helpers import Held
 from support.waiting import HANG_S
 
@@ -31,6 +32,24 @@ def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:
     assert path.read_text() == "7"
     with pytest.raises(Fenced), fence_file(tmp_path / "new", Held(0)):
         pass
+
+
+def test_shards_share_a_file_but_keep_out_former_owners_and_former_numbers(tmp_path: Path) -> None:
+    """Each run has a higher token than those built before it, as with a real store."""
+
+    def write(run: ShardRun) -> None:
+        with fence_file(tmp_path / "index", run):
+            pass
+
+    former, other, owner, silent = (shard_run(shard=shard, shards=4) for shard in (1, 2, 1, 3))
+    for run in former, owner, other, owner:
+        write(run)
+    with pytest.raises(Fenced):
+        write(former)
+    write(shard_run(shard=0, shards=2))
+    for run in owner, other, silent:
+        with pytest.raises(Fenced):
+            write(run)
 
 
 def test_another_store_is_rejected_until_the_fence_is_deleted(tmp_path: Path) -> None:

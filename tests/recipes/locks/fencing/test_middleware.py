@@ -10,7 +10,9 @@ from typing import Any
 from unittest import mock
 
 from quorate import FenceMiddleware, fence_headers
+from quorate.testing import shard_run
 from support.client.helpers import Held
+from support.waiting import eventually
 
 
 def test_a_lock_can_be_announced_to_a_server_from_windows() -> None:
@@ -61,6 +63,32 @@ def test_a_server_rejects_the_locks_of_another_store(tmp_path: Path) -> None:
     locks = [Held(5, lineage=0), Held(99, lineage=2), Held(6, lineage=0)]
     requests = [*map(fence_headers, locks), {"Fencing-Token": "a:1", "Fencing-Lineage": "x"}]
     assert [asyncio.run(ask(app, headers))[0] for headers in requests] == [200, 409, 200, 400]
+
+
+def test_shards_are_served_together_but_not_beside_those_of_another_number(tmp_path: Path) -> None:
+    async def main() -> None:
+        entered, may_end = [], asyncio.Event()
+
+        async def slow(scope: Any, receive: Any, send: Any) -> None:
+            entered.append(scope)
+            await may_end.wait()
+            await Ledger()(scope, receive, send)
+
+        app = FenceMiddleware(slow, tmp_path)
+        *old, silent = (fence_headers(shard_run(shard=shard, shards=3)) for shard in range(3))
+        new = fence_headers(shard_run(shard=0, shards=2))
+        requests = [asyncio.create_task(ask(app, headers)) for headers in old]
+        await eventually(lambda: len(entered) == 2)
+        requests.append(asyncio.create_task(ask(app, new)))
+        await asyncio.sleep(0.05)
+        assert len(entered) == 2
+        may_end.set()
+        assert [status for status, _ in await asyncio.gather(*requests)] == [200, 200, 200]
+        malformed = [new | {"Fencing-Layout": value} for value in ("x", new["Fencing-Token"])]
+        statuses = [(await ask(app, headers))[0] for headers in (silent, new, *malformed)]
+        assert statuses == [412, 200, 400, 400]
+
+    asyncio.run(main())
 
 
 async def refused(directory: Path) -> None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import _thread
 import threading
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from quorate._util import threads
 from quorate.errors import UsageError
 from support.simulator.process import Process
 from support.simulator.run_state import Simulation
@@ -55,6 +57,17 @@ def wait_patches(simulation: Simulation) -> Iterator[Patch]:
             refuse_waiting()
         return real(condition, timeout)
 
+    real_event_wait = threads.Event.wait
+
+    def event_wait(event: threads.Event, timeout: float | None = None) -> bool:
+        """Let `run.sleep` wait in virtual time, in which a thread can only sleep."""
+        if simulation.caller() is None or timeout is None:
+            return real_event_wait(event, timeout)
+        deadline = time.monotonic() + timeout
+        while not event.is_set() and (remaining_s := deadline - time.monotonic()) > 0:
+            time.sleep(min(remaining_s, 0.05))
+        return event.is_set()
+
     lock = threading.Lock
 
     class Lock:
@@ -88,4 +101,5 @@ def wait_patches(simulation: Simulation) -> Iterator[Patch]:
             return getattr(self._lock, name)
 
     yield threading.Condition, "wait", wait
+    yield threads.Event, "wait", event_wait
     yield threading, "Lock", Lock

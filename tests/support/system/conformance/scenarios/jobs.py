@@ -1,11 +1,12 @@
-"""Singletons and scheduled jobs."""
+"""Singletons, sharded jobs and scheduled jobs."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
+from collections import Counter
 
-from quorate import AsyncClient, JobKind, JobRun, JobStatus, RunOutcome, SingletonRun
+from quorate import AsyncClient, JobKind, JobRun, JobStatus, RunOutcome, ShardRun, SingletonRun
 from support.system.conformance.stage import Stage
 from support.waiting import HANG_S, eventually
 
@@ -59,6 +60,49 @@ async def a_singleton_runs_in_one_worker_and_is_handed_over(stage: Stage) -> Non
             await eventually(lambda: len(events) >= 5)
     assert events == ["a starts", "a stops", *2 * ["b starts", "b stops"]]
     assert tokens[0] < tokens[1] <= tokens[2]
+
+
+async def shards_are_spread_and_keep_one_owner_when_their_number_changes(stage: Stage) -> None:
+    owners: dict[int, str] = {}  # of the items 0 to 11
+    overlaps = []
+    started = []
+
+    def worker(me: str, shards: int) -> contextlib.AbstractAsyncContextManager[None]:
+        client = stage.new_client()
+
+        @client.sharded(stage.name, shards=shards, ttl=HANG_S)
+        async def index(run: ShardRun) -> None:
+            items = range(run.shard, 12, run.shards)
+            overlaps.extend(owners.keys() & items)
+            owners.update(dict.fromkeys(items, me))
+            started.append(me)
+            try:
+                await asyncio.Event().wait()
+            finally:
+                for item in items:
+                    del owners[item]
+
+        return client.lifespan()
+
+    async def until_loads(**loads: int) -> None:
+        await eventually(lambda: Counter(owners.values()) == loads)
+
+    async with worker("a", 4):
+        await until_loads(a=12)
+        async with worker("b", 4):
+            await until_loads(a=6, b=6)
+            await stage.outage()
+            status = await _status(stage)
+            assert status
+            assert [bool(shard.running_since) for shard in status.shards] == 4 * [True]
+            assert Counter(started) == {"a": 4, "b": 2}
+            async with worker("c", 3):
+                await until_loads(c=12)
+                await stage.client.jobs.pause(stage.name)
+                await until_loads()
+        await stage.client.jobs.resume(stage.name)
+        await until_loads(a=12)
+    assert not overlaps
 
 
 async def each_scheduled_time_is_run_once_by_one_of_the_workers(stage: Stage) -> None:
