@@ -8,7 +8,8 @@ A server that hangs keeps its lock, so another process kills it. The lock is nev
 bypassed: a server that was merely suspended could resume and append to the log while its successor
 does the same, and overwrite acknowledged writes. The kernel releases the lock only when its holder
 has exited. So that a busy server is not mistaken for a hung one, a separate thread responds to
-health checks on the socket `alive`.
+health checks on the socket `alive`. The lock works only within one kernel, and `folder_claim` keeps
+other kernels out.
 
 A client that finds a server of an older release starts a process with the argument `replace`. That
 process asks the server to stop, and takes over. Clients reconnect as after a crash, and keep their
@@ -35,6 +36,7 @@ from typing import TYPE_CHECKING
 from quorate._platform import file_locks, local_sockets, processes
 from quorate._platform.files import protect_entries
 from quorate._util.files import open_file
+from quorate.server.folder_claim import ServedElsewhere, claimed, remove_abandoned_claims
 from quorate.store.api.folder_layout import (
     DATA_PREFIX,
     EMBEDDED,
@@ -240,8 +242,11 @@ def _run_server(folder: Path, lock: int) -> None:
         handlers=[stderr_handler("%(asctime)s %(levelname)s %(name)s: %(message)s")]
     )
     try:
-        start_health_thread(folder)
-        run(serve(folder, lock))
+        with claimed(folder, lock):
+            start_health_thread(folder)
+            run(serve(folder, lock))
+    except ServedElsewhere as error:
+        sys.exit(f"cannot use the folder {folder.absolute()}: {error.strerror}")
     except DataLost as error:
         folder = folder.absolute()
         data = shell.quote(str(folder / folder_config(folder).directory))
@@ -264,9 +269,10 @@ def _run_embedded(folder: Path, lock: int) -> None:
         return
     try:
         _redirect_output(folder, (STDERR,))  # the client would take a log message for an error
-        start_health_thread(folder)
-        replica = EmbeddedReplica(resolve(None), os.environ[NODE_VARIABLE], folder)
-        replica.run(on_settled=lambda: _redirect_output(folder))
+        with claimed(folder, lock):
+            start_health_thread(folder)
+            replica = EmbeddedReplica(resolve(None), os.environ[NODE_VARIABLE], folder)
+            replica.run(on_settled=lambda: _redirect_output(folder))
     except Exception as error:
         print(str(error) or repr(error), flush=True)  # for the client; the log gets the traceback
         raise
@@ -296,6 +302,7 @@ def main(path: Path, *, replaces: bool = False, is_embedded: bool = False) -> No
     """Serve a folder in a child process, and replace the child if it is killed."""
     try:
         folder, lock = enter_folder(path)
+        remove_abandoned_claims(folder, lock)
         if replaces:
             _displace_older_server(folder)
         if not acquire_folder(folder, lock):

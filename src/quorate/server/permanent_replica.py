@@ -10,6 +10,7 @@ from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
 from quorate.server import folder_daemon
 from quorate.server.embedded_replica import EmbeddedReplica
+from quorate.server.folder_claim import claimed, remove_abandoned_claims
 from quorate.store.api.attachment import Attach, encode_line
 from quorate.store.api.folder_layout import SOCKET, lock_directory
 from quorate.store.config.connection_string import ConnectionString
@@ -31,19 +32,22 @@ def run_permanent(connection: ConnectionString, log_format: LogFormat | None) ->
         )
 
     path = prepare_folder(connection, node)
-    with explain_os_errors(f"cannot use the folder {path}"):
-        make_directory(path)
-        folder, lock = folder_daemon.enter_folder(path)
-        with lock_directory(folder):  # keeps the programs from starting their replica again
-            _ask_to_end(folder, connection)
-            if not folder_daemon.acquire_folder(folder, lock):
-                raise UsageError(
-                    f"process {file_locks.holder(lock)} already runs the replica {node}; stop "
-                    "that process first"
-                )
-        folder_daemon.start_health_thread(folder)
-        replica = EmbeddedReplica(connection, node, folder, is_permanent=True)
-    replica.run(log_format=log_format)
+    with contextlib.ExitStack() as claim:
+        with explain_os_errors(f"cannot use the folder {path}"):
+            make_directory(path)
+            folder, lock = folder_daemon.enter_folder(path)
+            remove_abandoned_claims(folder, lock)
+            with lock_directory(folder):  # keeps the programs from starting their replica again
+                _ask_to_end(folder, connection)
+                if not folder_daemon.acquire_folder(folder, lock):
+                    raise UsageError(
+                        f"process {file_locks.holder(lock)} already runs the replica {node}; stop "
+                        "that process first"
+                    )
+            claim.enter_context(claimed(folder, lock))
+            folder_daemon.start_health_thread(folder)
+            replica = EmbeddedReplica(connection, node, folder, is_permanent=True)
+        replica.run(log_format=log_format)
 
 
 def _ask_to_end(folder: Path, connection: ConnectionString) -> None:
