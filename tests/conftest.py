@@ -45,6 +45,8 @@ settings.load_profile("nightly" if "QUORATE_SEEDS" in os.environ else "gate")
 pytest.register_assert_rewrite("support.system.conformance")  # before any test imports it
 
 os.environ["container"] = ""  # noqa: SIM112 (programs must print the same in and outside containers)
+# Tests of the default folder need the real one, in a directory of their own.
+os.environ.pop("QUORATE_TEST_DEFAULT_FOLDER", None)
 
 SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
 TRACES = Path(__file__).parent / "golden"

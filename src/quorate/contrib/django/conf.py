@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import os
 from collections.abc import Callable, Iterable, Mapping
@@ -16,6 +17,7 @@ from quorate.client.blocking.client import Client, async_client_of, loop_of
 from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
 from quorate.recipes.keys.core import TEST_STORE_VARIABLE
+from quorate.store.config.default_folder import check_default_folder
 from quorate.store.config.location import default_location
 from quorate.store.transports.namespaces import NAMESPACE_VARIABLE
 
@@ -70,7 +72,9 @@ def export_settings() -> None:
     if callable(endpoints):
         endpoints = endpoints()
     elif endpoints is None and hasattr(settings, "BASE_DIR"):
-        endpoints = default_location()
+        with contextlib.suppress(UsageError):  # a command that needs the store raises this again
+            check_default_folder()
+            endpoints = default_location()
     namespace = options.get("NAMESPACE")
     if isinstance(endpoints, str | os.PathLike):
         os.environ["QUORATE"] = os.fspath(endpoints)

@@ -12,7 +12,7 @@ import pytest
 
 from quorate import AsyncClient, Client, UsageError
 from quorate.sql import Outbox, create_outbox
-from quorate.store.config import location
+from quorate.store.config import default_folder, location
 from support.waiting import HANG_S, wait_until
 
 
@@ -66,7 +66,7 @@ def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_contai
 ) -> None:
     def levels_logged(**environment: str) -> list[int]:
         caplog.clear()
-        location._warn_in_container.cache_clear()
+        default_folder._warn_in_container.cache_clear()
         with monkeypatch.context() as patch:
             for name, value in environment.items():
                 patch.setenv(name, value)
