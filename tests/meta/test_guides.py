@@ -15,6 +15,7 @@ from __future__ import annotations
 import ast
 import os
 import re
+import shlex
 import subprocess
 import sys
 from collections import defaultdict
@@ -151,7 +152,7 @@ def forget(folder: Path) -> None:
 
 
 def printed(command: str, capsys: pytest.CaptureFixture[str]) -> str:
-    program, *words = command.split()
+    program, *words = shlex.split(command)
     if program == "python":
         arguments = [sys.executable, *words]
         done = subprocess.run(arguments, capture_output=True, text=True, check=False, timeout=120)

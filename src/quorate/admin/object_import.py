@@ -103,7 +103,8 @@ async def _update(log: MachineLog, export: ObjectExport, force: bool) -> ImportE
         if changed and not force and version_text(document.version) != export.version:
             raise UsageError(
                 f"{log} has changed since the export, so nothing was imported. Export it again and "
-                "repeat your edit, or pass --force to overwrite the later changes"
+                "repeat your edit, run a command with `quorate objects call`, or pass --force to "
+                "overwrite the later changes"
             )
         for name in changed:
             workspace.set_field(name, fields.get(name))

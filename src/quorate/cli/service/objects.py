@@ -55,7 +55,7 @@ def objects_command(
     """List replicated objects and state machines, with the space that they take in the store.
 
     The total size includes the snapshot, the log, and any snapshot that is still being written. The
-    subcommands show, export, import and delete act on a single object. The subcommand check
+    subcommands show, call, export, import and delete act on a single object. The subcommand check
     compares objects with a new release of your class, and remove-fields completes a rollback.
     """
     with connect(endpoints, timeout, namespace, writes=False) as client:

@@ -71,6 +71,10 @@ class ArgumentCodec:
             )
         return value
 
+    def parse(self, json: bytes) -> Any:
+        """Decode JSON that a person has written. Raises BadMessage, also for an unknown field."""
+        return self.decode(json, self._description.schema)
+
     def _decode_plain(self, json: bytes) -> Any:
         value = self._codec.decode(json)
         if (difference := first_difference(decode_json(json, Any), value)) is not None:

@@ -1,0 +1,119 @@
+"""`quorate objects call`: runs one command of an object, as a program would."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import sys
+from typing import Annotated, Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate._util.decoding import decode_json
+from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Json
+from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import fail
+from quorate.cli.service.object_check import import_class
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.errors import BadMessage, QuorateError, UsageError
+from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
+from quorate.store.config.files import DEFAULT_FOLDER
+
+COMMAND_FAILED = 1
+TARGET = "MODULE:CLASS.COMMAND"
+_KEYWORD = re.compile(r"(\w+)=(.*)", re.DOTALL)
+
+
+def call_command(
+    name: Annotated[str, Argument(help="The name of the object.")],
+    target: Annotated[str, Argument(metavar=TARGET, help="The command, in the deployed release.")],
+    arguments: Annotated[
+        list[str] | None,
+        Argument(metavar="JSON…", help="The command's arguments, each as JSON or as NAME=JSON."),
+    ] = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    timeout: Timeout = 5.0,
+    json: Json = False,
+) -> int:
+    """Run one command of an existing object, and print its result as JSON.
+
+    This imports your module, and calls the command as your program does. The call is atomic, and
+    no concurrent call is lost. Like any call, it first runs the migrations that are due, so use the
+    code of the release that is deployed.
+
+    Each argument is converted to the annotated type of its parameter. Text needs the double quotes
+    of JSON, inside the quotes of your shell. Put -- before the first negative number.
+
+    The exit code is 1 if the command raised an exception, which changes nothing.
+    """
+    with contextlib.redirect_stdout(sys.stderr):  # the module and the command may print
+        definition, command = _import_command(target)
+        cls: type[Any] = definition.cls
+        args, kwargs = command.parse_arguments(*_split(arguments or []))
+        with (
+            connect(endpoints, timeout, namespace) as client,
+            client.replicated(name, cls, create=False) as opened,
+        ):
+            try:
+                result = opened.call(command.method, *args, **kwargs)
+            except QuorateError:
+                raise
+            except (Exception, SystemExit) as error:
+                problem = f"{definition.name}.{command.name} raised {escaped(repr(error))}"
+                return fail(f"{problem}; nothing was changed", COMMAND_FAILED)
+    if json or result is not None:
+        terminal.print_json(_as_json(command, result))
+    else:
+        terminal.say(f"Called {definition.name}.{command.name} on {escaped(name)}.")
+    return 0
+
+
+def _import_command(target: str) -> tuple[ObjectDefinition, CommandDefinition]:
+    if not re.fullmatch(r"[^:]+:\w+\.\w+", target):
+        raise UsageError(
+            f"expected {TARGET}, got {target!r}; for the command `deposit` of `class Bank` in "
+            "bank.py, use bank:Bank.deposit"
+        )
+    class_target, _, name = target.rpartition(".")
+    definition = import_class(class_target)
+    if name not in definition.commands:
+        raise UsageError(
+            f"{definition.name} has no method {name!r} that is marked with @quorate.command; its "
+            f"commands are: {', '.join(definition.commands) or 'none'}"
+        )
+    return definition, definition.commands[name]
+
+
+def _split(words: list[str]) -> tuple[tuple[msgspec.Raw, ...], dict[str, msgspec.Raw]]:
+    """Return the JSON of the positional and of the keyword arguments."""
+    args, kwargs = [], {}
+    for word in words:
+        if (keyword := _KEYWORD.fullmatch(word)) is None:
+            args.append(_checked_json(word))
+        elif keyword[1] in kwargs:
+            raise UsageError(f"the argument {keyword[1]} must be given once, got it twice")
+        else:
+            kwargs[keyword[1]] = _checked_json(keyword[2])
+    return tuple(args), kwargs
+
+
+def _checked_json(text: str) -> msgspec.Raw:
+    try:
+        json: msgspec.Raw = decode_json(text.encode(errors="surrogateescape"), msgspec.Raw)
+    except BadMessage:
+        raise UsageError(
+            f"each argument must be JSON, got {text!r:.80}; write text in double quotes, and keep "
+            "the shell from removing them, as in '\"ada\"'"
+        ) from None
+    return json
+
+
+def _as_json(command: CommandDefinition, result: Any) -> Any:
+    """Return a result in the form that the object would store, or else as its `repr`."""
+    try:
+        return msgspec.Raw(command.result_codec.encode(result))
+    except UsageError:  # the call has taken effect, so an error would invite a second one
+        return repr(result)
