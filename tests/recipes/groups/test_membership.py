@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import dataclasses
 import math
 from collections.abc import Container
 from unittest import mock
@@ -12,7 +13,7 @@ import pytest
 from quorate._util import clock
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
-from quorate.recipes.groups.membership import RETRY_S, Presence, membership
+from quorate.recipes.groups.membership import RETRY_S, Presence, encode_info, membership
 from quorate.store.api.errors import PermissionDenied, Unavailable
 from support.client.helpers import spy
 from support.recipes.scripted_core import ScriptedCore, scripted_core
@@ -20,6 +21,14 @@ from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 1.0
+
+
+def test_the_advice_for_an_info_that_is_a_dataclass_can_be_followed() -> None:
+    """`info` has no annotation in which the class could be named, so it must be converted."""
+    agent = dataclasses.make_dataclass("Agent", ["cpus"])(4)
+    with pytest.raises(UsageError, match=r"Agent.*dataclasses\.asdict"):
+        encode_info({"agent": agent})
+    assert encode_info(dataclasses.asdict(agent)) == b'{"cpus":4}'
 
 
 @pytest.mark.slow

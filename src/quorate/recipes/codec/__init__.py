@@ -20,7 +20,7 @@ Import this package only where it is needed, because most programs never use it.
 """
 
 from quorate.recipes.codec.codecs import NO_KEY, Codec, KeyCodec
-from quorate.recipes.codec.compiler import Compiler
+from quorate.recipes.codec.compiler import Compiler, unannotated
 from quorate.recipes.codec.converter import Context, Resolution
 from quorate.recipes.codec.record_classes import (
     check_attributes,
@@ -42,4 +42,5 @@ __all__ = [
     "field_annotations",
     "is_record",
     "record_builder",
+    "unannotated",
 ]

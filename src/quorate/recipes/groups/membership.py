@@ -79,9 +79,9 @@ def decode_infos(items: Iterable[Item]) -> list[Any]:
 
 @functools.cache
 def _info_codec() -> Codec:
-    from quorate.recipes.codec import Codec  # most programs never load the codec
+    from quorate.recipes.codec import Codec, unannotated  # most programs never load the codec
 
-    return Codec(Any, "info")
+    return Codec(unannotated(), "info")
 
 
 @contextlib.asynccontextmanager
