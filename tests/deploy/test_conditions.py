@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 import subprocess
+import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -25,7 +27,7 @@ from quorate.server.conditions import OBJECT_CONDITIONS, REPLICA_CONDITIONS, STA
 from quorate.server.metrics import ReplicaCollector
 from quorate.sql.status import InDoubtStatus, OutboxStatus
 from quorate.store.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
-from quorate.store.api.users import User
+from quorate.store.api.users import Token, User
 from quorate.store.config.files import Tls
 from quorate.store.config.trust import Trust, to_pem
 from support.meta.source import ROOT
@@ -48,6 +50,7 @@ CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {
     "user_near_quota": ({"users_near_quota": ["web"]}, []),
     "low_disk_space": ({"used_bytes": 1 << 30, "disk_free": 2 << 30}, []),
     "connection_limit": ({"clients": 50_000}, []),
+    "token_expiry": ({"clock": 1e9, "expiring_tokens": [Token("1", "web", 1e9 + 29 * 86_400)]}, []),
     "certificate_expiry": ({"clock": 1e9, "certificate_expires": 1e9 + 29 * 86_400}, []),
     "transaction_in_doubt": ({}, [InDoubtStatus("bank", 1, 1e9)]),
     "outbox_late": ({}, [OutboxStatus("mail", 1, 1e9)]),
@@ -155,6 +158,43 @@ def test_a_store_that_rejects_writes_is_reported(tmp_path: Path) -> None:
             with pytest.raises(StoreFull):
                 await client.put("colour", "green")
             assert (await replica.metrics())['quorate_condition{condition="store_full"}'] == 1
+
+    asyncio.run(body())
+
+
+def test_a_token_is_reported_during_its_last_thirty_days(tmp_path: Path) -> None:
+    """The replica warns about the token with 29 days, and so does the client that uses it."""
+    condition = 'quorate_condition{condition="token_expiry"}'
+    file = tmp_path / "connection of web"
+
+    async def deploy(root: AsyncClient, connection: str, days: int) -> str:
+        token = await root.users.create_token("web", ttl=days * 86_400)
+        file.write_text(re.sub(r"qrt_\w+", token.secret, connection))
+        return token.id
+
+    async def body() -> None:
+        async with (
+            monitored_replica(tmp_path / "c") as replica,
+            AsyncClient(replica.connection_string, timeout=60) as root,
+        ):
+            await root.users.set("web")
+            await deploy(root, replica.connection_string, 31)
+            metrics = await replica.metrics()
+            left_s = metrics["quorate_auth_token_expiry_timestamp_seconds"] - time.time()
+            assert (metrics[condition], round(left_s / 86_400)) == (0, 31)
+
+            id = await deploy(root, replica.connection_string, 29)
+            assert (await replica.metrics())[condition] == 1
+            reports = [replica.server.report(for_admin) for for_admin in (True, False)]
+            assert [id in str(list(diagnose_each_replica([it]))) for it in reports] == [True, False]
+            async with AsyncClient(str(file), timeout=60) as web:
+                await web.users.whoami()
+                (problem,) = web.health().problems
+                assert (problem.reason, web.health().ok) == ("token_expiring", True)
+                await deploy(root, replica.connection_string, 31)
+                assert web.health().problems == root.health().problems == ()
+            await root.users.revoke_token(id)
+            assert (await replica.metrics())[condition] == 0
 
     asyncio.run(body())
 

@@ -8,6 +8,7 @@ import msgspec
 from msgspec import inspect
 
 from quorate.store.api.messages import EventKind, OperatorEvent, ReplicaRole, Report, ScrubStatus
+from quorate.store.api.users import Token
 from quorate.store.config.files import Members, Replica
 from quorate.store.transports import untrusted_status
 
@@ -65,6 +66,7 @@ def test_each_part_of_a_report_is_bounded() -> None:
         events=[OperatorEvent(0.0, EventKind.DISK, text) for text in texts],
         users_at_quota=texts,
         users_near_quota=texts,
+        expiring_tokens=[Token(text, text, 1.0) for text in texts],
         checkpoints={node: dict(enumerate(texts)) for node in ("n1", "nobody")},
     )
 
@@ -76,6 +78,8 @@ def test_each_part_of_a_report_is_bounded() -> None:
         (list(report.checkpoints["n1"].values()), untrusted_status.ENTRIES_MAX),
         (report.users_at_quota, untrusted_status.ENTRIES_MAX),
         (report.users_near_quota, untrusted_status.ENTRIES_MAX),
+        ([token.id for token in report.expiring_tokens], untrusted_status.ENTRIES_MAX),
+        ([token.user for token in report.expiring_tokens], untrusted_status.ENTRIES_MAX),
         (report.scrub.damaged, untrusted_status.FILES_MAX),
         (report.scrub.repaired, untrusted_status.FILES_MAX),
         ([event.text for event in report.events], untrusted_status.EVENTS_MAX),

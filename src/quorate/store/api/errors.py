@@ -413,7 +413,10 @@ async def outcome_of(error: OutcomeUnknown, timeout_s: float | None) -> WriteRes
 
 @exported_by("quorate")
 class LockLost(ServiceError):
-    """The lock's lease expired before it was renewed, so another client may hold the lock now."""
+    """The lock's lease expired before it was renewed, so another client may hold the lock now.
+
+    If a write within `fenced` raises this error, that write had no effect.
+    """
 
     code = Code.LOCK_LOST
 

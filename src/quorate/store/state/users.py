@@ -10,6 +10,7 @@ Permissions are not checked here. Under Paxos, the leader checks them before it 
 
 from __future__ import annotations
 
+import heapq
 import math
 from zlib import crc32
 
@@ -111,8 +112,12 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 
     def next_expiry(self, now_s: float) -> float:
         """Return the first time after `now_s` at which a token expires, or else infinity."""
-        times = (token.expires for token in self.tokens.values() if token.expires is not None)
-        return min((time for time in times if time > now_s), default=math.inf)
+        return next((it.expires or math.inf for it in self.next_to_expire(now_s, 1)), math.inf)
+
+    def next_to_expire(self, now_s: float, count: int) -> list[Token]:
+        """Return up to `count` tokens that expire after `now_s`, earliest first."""
+        tokens = (token for token in self.tokens.values() if (token.expires or 0) > now_s)
+        return heapq.nsmallest(count, tokens, key=lambda token: token.expires or 0)
 
     def caller(self, name: str) -> Caller:
         """Return the `Caller` to log with a write that has just been authorized for this user."""

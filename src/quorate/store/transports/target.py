@@ -84,6 +84,10 @@ class StoreTarget(ABC):
     def detach(self) -> None:  # noqa: B027
         """Undo `attach`, because the client has been closed."""
 
+    def token_warning(self) -> str:
+        """Return when the client's token expires, in words, if that is soon; otherwise ""."""
+        return ""
+
     def published_revision(self) -> StoreRevision | None:
         """Return the store's revision, if it is known without a request. Any thread may ask."""
         return None

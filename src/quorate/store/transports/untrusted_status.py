@@ -24,6 +24,7 @@ from quorate.store.api.messages import (
     Report,
     ScrubStatus,
 )
+from quorate.store.api.users import Token
 from quorate.store.config.files import Members
 
 TEXT_LENGTH_MAX = 300
@@ -78,6 +79,10 @@ def sanitized(report: Report, members: Members) -> Report:
         credentials=report.credentials and _printable_credentials(report.credentials),
         users_at_quota=list(map(printable, report.users_at_quota[:ENTRIES_MAX])),
         users_near_quota=list(map(printable, report.users_near_quota[:ENTRIES_MAX])),
+        expiring_tokens=[
+            Token(printable(token.id), printable(token.user), _seconds(token.expires or 0))
+            for token in report.expiring_tokens[:ENTRIES_MAX]
+        ],
         sync_s=_seconds(report.sync_s),
         round_trips_s={},  # only Paxos replicas measure them
         baselines_s={},

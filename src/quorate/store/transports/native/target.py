@@ -58,6 +58,9 @@ class NativeTarget(StoreTarget):
             return [f"{self._pin.cluster}@{first}", *others]
         return self._location
 
+    def token_warning(self) -> str:
+        return self._pin.token_warning()
+
     def transport(self) -> Dispatcher:
         return Dispatcher(self.connector())
 
