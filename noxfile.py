@@ -240,6 +240,13 @@ def nightly_client_seeds(session: Session) -> None:
 
 
 @part
+def nightly_lock_seeds(session: Session) -> None:
+    """After changing the queue of a lock, or `fenced`."""
+    for scenario in "fenced_writes", "readers_and_writers":
+        python(session, "-m", "campaigns.seeded_locks", scenario, "0", "500")
+
+
+@part
 def nightly_byzantine(session: Session) -> None:
     """After changing PBFT. QUORATE_BYZANTINE_SEEDS=2000:5000 chooses the seeds."""
     python(session, "-m", "benchmarks.campaigns", "liars")

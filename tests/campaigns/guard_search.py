@@ -1,7 +1,7 @@
 """The search for a seed that breaks a promise once a guard is removed.
 
-The guards are listed in `guards`, `pbft_guards`, `job_guards` and `postgres.guards`. Each of these
-is a program that prints the first such seed for each:
+The guards are listed in `guards`, `pbft_guards`, `job_guards`, `lock_guards` and `postgres.guards`.
+Each of these is a program that prints the first such seed for each:
 `PYTHONPATH=tests python -m campaigns.guards [SEEDS [NAME…]]`.
 """
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from campaigns import guards, job_guards, pbft_guards, shard_guards
+from campaigns import guards, job_guards, lock_guards, pbft_guards, shard_guards
 from campaigns.guard_search import Guard, search
 from campaigns.postgres import guards as postgres_guards
 from campaigns.two_phase import guards as commit_guards
@@ -21,6 +21,7 @@ STORE = guards.GUARDS | {
     f"PBFT: {name}": guard for name, guard in pbft_guards.GUARDS.items() if guard.scenario
 }
 STORE |= {f"PostgreSQL: {name}": guard for name, guard in postgres_guards.GUARDS.items()}
+STORE |= {f"locks: {name}": guard for name, guard in lock_guards.GUARDS.items()}
 JOBS = {f"jobs: {name}": guard for name, guard in job_guards.GUARDS.items()}
 JOBS |= {f"shards: {name}": guard for name, guard in shard_guards.GUARDS.items()}
 EXPENSIVE = (
@@ -41,7 +42,8 @@ def run_with_guard(guard: Guard, seed: int) -> None:
 
 def test_each_patch_names_something_that_exists() -> None:
     """Some are applied only by `make nightly`, which would notice a renamed function late."""
-    for table in (guards, pbft_guards, job_guards, shard_guards, commit_guards, postgres_guards):
+    tables = guards, pbft_guards, job_guards, lock_guards, shard_guards
+    for table in (*tables, commit_guards, postgres_guards):
         for guard in table.GUARDS.values():
             patched(guard.patch)
 

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import contextlib
+import contextvars
 import fcntl
 import json
 import os
+import re
+import shlex
 import signal
 import subprocess
 import sys
@@ -22,6 +25,7 @@ from quorate.cli import run
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
+from support.meta.source import ROOT
 from support.servers.process import is_alive
 from support.waiting import HANG_S, wait_until
 
@@ -35,6 +39,33 @@ def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
         assert run(["lock", "backup", "--", "sh", "-c", "echo $QUORATE_FENCING_TOKEN; exit 3"]) == 3
     first, second = map(int, capfd.readouterr().out.split())
     assert 0 < first < second
+
+
+def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
+    client: Client, capfd: pytest.CaptureFixture[str]
+) -> None:
+    command = ["--wait", "0", "--", "sh", "-c", "echo ${QUORATE_FENCING_TOKEN-none}"]
+    with client.lock("catalog", shared=True):
+        assert run(["lock", "catalog", *command]) == TAKEN
+        # In this thread's context, the command would count as a nested hold of the reader.
+        assert contextvars.Context().run(run, ["lock", "catalog", "--shared", *command]) == 0
+        assert capfd.readouterr().out == "none\n"
+        assert run(["locks"]) == 0
+        assert "shared" in capfd.readouterr().out
+
+
+def test_the_crontab_of_the_guide_is_silent_on_standby_and_keeps_the_exit_code(
+    client: Client, capfd: pytest.CaptureFixture[str]
+) -> None:
+    guide = (ROOT / "docs/guides/frameworks.md").read_text()
+    (line,) = re.findall(r"^0 3 \* \* \* \S*quorate (.*)$", guide, re.MULTILINE)
+    line = line.replace("/opt/shop/report", "(exit 3)").replace("sleep 60", "true")
+    with client.lock("report"):
+        assert run(shlex.split(line)) == TAKEN
+    assert capfd.readouterr() == ("", "")
+    assert run(shlex.split(line)) == 3
+    assert run(shlex.split(line.replace("sh -c", "no-such-shell"))) == NOT_FOUND
+    assert "no-such-shell" in capfd.readouterr().err
 
 
 def test_options_after_the_dashes_belong_to_the_command(capfd: pytest.CaptureFixture[str]) -> None:

@@ -106,6 +106,15 @@ class Everywhere:
             assert not other.lock("a").acquire(blocking=False)
         assert not is_locked()
 
+    def test_a_postponed_shared_hold_does_not_serve_an_exclusive_request(self):
+        with transaction.atomic():
+            with client.lock("a", shared=True):
+                pass
+            with client.lock("a", shared=True, wait=0):
+                pass
+            assert not client.lock("a").acquire(blocking=False)
+        assert not is_locked()
+
     def test_a_lock_that_was_taken_again_outlasts_the_commit(self):
         lock = client.lock("a")
         with transaction.atomic():
@@ -208,7 +217,7 @@ def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Pat
         f"DATABASES = {{'default': {default}, 'second': {second}, 'ledger': DATABASES['default']}}"
     )
     write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
-    assert "Ran 20 tests" in manage(tmp_path, "test", "--noinput")
+    assert "Ran 22 tests" in manage(tmp_path, "test", "--noinput")
 
 
 @pytest.mark.parametrize("is_held", [True, False], ids=["held", "lost"])
@@ -218,6 +227,7 @@ def test_a_transaction_takes_a_lock_again_without_queuing_only_if_it_is_still_he
     block = mock.Mock(_from_testcase=False)
     connection = mock.Mock(closed_in_transaction=False, in_atomic_block=True, atomic_blocks=[block])
     contender = mock.Mock(held=True)
+    contender.spec = mock.Mock(permits=1)
     scope = locks.TransactionScope()
     with mock.patch.object(locks, "connections", mock.Mock(all=lambda **_: [connection])):
         assert scope.defer(contender, contender.release)

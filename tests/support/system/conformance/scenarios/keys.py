@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import itertools
 import random
 import time
@@ -242,3 +243,23 @@ async def compare_and_set_gives_a_ttl_only_if_it_succeeds(stage: Stage) -> None:
 
     await eventually(have_expired)
     assert time.monotonic() >= asked_at + 1.5
+
+
+async def a_busy_counter_expires_and_begins_again(stage: Stage) -> None:
+    """If each update restarted the time of 2 s, no update would ever return 1 again."""
+    client, key = stage.client, stage.prefix + "requests"
+
+    @client.atomic
+    async def count_atomically(t: AsyncTransaction) -> int:
+        t.put(key, count := await t.get(key, 0) + 1, ttl=2)
+        return count
+
+    for count in partial(client.update, key, lambda n: n + 1, 0, ttl=2), count_atomically:
+        await count()
+        while await count() > 1:
+            await asyncio.sleep(0.2)
+
+    async def has_expired() -> bool:
+        return await client.get(key) is None
+
+    await eventually(has_expired)  # without any write, as for a caller who is being refused

@@ -10,6 +10,7 @@ from functools import partial
 import pytest
 
 from quorate import AsyncClient, LockLost, LockState, SingletonRun
+from support.recipes.bank import Bank
 from support.system.conformance import holders
 from support.system.conformance.holders import with_short_ttl
 from support.system.conformance.stage import Stage
@@ -174,3 +175,51 @@ async def a_published_value_is_read_and_followed_until_the_lock_passes_on(stage:
         assert (state.token, state.value) == (other.token, None)
         await other.release()
         assert await anext(changes) == LockState()
+
+
+async def readers_share_a_lock_and_a_writer_keeps_its_place_among_them(stage: Stage) -> None:
+    turns = []
+
+    async def hold(shared: bool) -> None:
+        async with stage.rival.lock(stage.name, shared=shared, ttl=HANG_S):
+            turns.append((shared, [entry.holds for entry in await stage.queue()]))
+
+    async with asyncio.TaskGroup() as tasks, stage.client.lock(stage.name, shared=True, ttl=HANG_S):
+        await tasks.create_task(hold(True))
+        await stage.queue_reaches(1)
+        for number, shared in enumerate([False, True]):
+            tasks.create_task(hold(shared))
+            await stage.queue_reaches(number + 2)
+        await stage.outage()
+        assert [entry.holds for entry in await stage.queue()] == [True, False, False]
+    assert turns == [(True, [True, True]), (False, [True, False]), (True, [True])]
+
+
+async def a_semaphore_does_not_enter_a_lock_that_is_held(stage: Stage) -> None:
+    async with stage.client.lock(stage.name, ttl=HANG_S):
+        await stage.outage()
+        assert not await stage.rival.semaphore(stage.name, 3, ttl=HANG_S).acquire(timeout=0.1)
+
+
+async def a_lock_fences_keys_and_objects(stage: Stage) -> None:
+    client, key = stage.client, stage.prefix + "key"
+    bank = client.replicated(stage.name, Bank)
+    writes = partial(client.put, key, "late"), partial(bank.call, Bank.deposit, "ada", 1)
+
+    async def deposit() -> None:
+        with lock.fenced():
+            await bank.call(Bank.deposit, "ada", 0)
+
+    for write in writes:
+        lock = client.lock(stage.name, ttl=HANG_S)
+        await lock.acquire()
+        block = lock.fenced()
+        await stage.outage(deposit)
+        with block:
+            await client.put(key, "on time")
+            await bank.call(Bank.deposit, "ada", 10)
+        await stage.rival.break_lock(stage.name)
+        with pytest.raises(LockLost), block:
+            await write()
+        await lock.release()
+    assert ((await client.get(key)).value, await bank.read(Bank.balance, "ada")) == (b"on time", 20)

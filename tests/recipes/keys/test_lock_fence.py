@@ -1,0 +1,409 @@
+"""Within `fenced`, a write takes effect only while the lock is held, or is rejected."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import contextvars
+from collections.abc import Awaitable, Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import quorate
+from quorate import AsyncClient, AsyncLock, Key, LockLost, OutcomeUnknown, UsageError
+from quorate.client.async_client import core_of
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.keys.lock_fence import active_fences
+from quorate.recipes.objects.commit.committer import BATCH_FENCES_MAX
+from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.api import messages
+from quorate.store.api.errors import WrongStore
+from quorate.testing import singleton_run, stop_run
+from support.interrupts import interrupt_everywhere
+from support.recipes.bank import Bank, Counter
+from support.recipes.objects import Site, on_site
+from support.waiting import HANG_S
+
+Write = Callable[[], Awaitable[Any]]
+
+
+@dataclass
+class Box:
+    items: list[str] = field(default_factory=list)
+
+    @quorate.command
+    def put(self, item: str) -> None:
+        self.items.append(item)
+
+    @quorate.command
+    def take(self) -> str | None:
+        return self.items.pop() if self.items else None
+
+
+async def held_lock(site: Site, name: str = "held") -> AsyncLock:
+    lock = site.client.lock(name, ttl=60)
+    await lock.acquire()
+    return lock
+
+
+async def broken_lock(site: Site, name: str = "broken") -> AsyncLock:
+    """Return a lock that the store has revoked. Its holder needs 0.5 s to notice that."""
+    lock = await held_lock(site, name)
+    assert await site.client.break_lock(name)
+    assert lock.held
+    return lock
+
+
+async def fenced(lock: AsyncLock, write: Write) -> Any:
+    with lock.fenced():
+        return await write()
+
+
+async def all_data(client: AsyncClient) -> list[quorate.Item]:
+    items = await client.range(prefix="quorate/objects/")
+    return [*items, *await client.range(prefix="quorate/proposals/"), *await client.range("a", "p")]
+
+
+async def each_kind_of_write(site: Site) -> list[Write]:
+    """Return writes that each change the store when they run in this order."""
+    client = site.client
+    bank, counter = await site.open(client=client), client.state_machine("counter", Counter())
+    await counter.submit(b"1")
+    await client.create_object("old", Bank())
+    for key in "bcde":
+        await client.put(key, "1")
+    return [
+        lambda: client.put("a", "1"),
+        lambda: client.put("a", "2", ttl=600),
+        lambda: client.swap("b", "2"),
+        lambda: client.compare_and_set("c", "1", "2"),
+        lambda: client.update("c", lambda n: n + 1, 0),
+        lambda: client.txn(then=[Key("a").put("3")]),
+        client.atomic(_put_atomically),
+        lambda: client.delete("b"),
+        lambda: client.pop("c"),
+        lambda: client.delete_range(prefix="d"),
+        lambda: client.delete_range(prefix=""),
+        lambda: client.propose("winner", "ada"),
+        lambda: counter.submit(b"1"),
+        lambda: bank.call(Bank.deposit, "ada", 1),
+        lambda: bank.call_idempotent("key", Bank.deposit, "ada", 1),
+        lambda: client.replicated("missing", Bank).call(Bank.deposit, "ada", 1),
+        lambda: client.create_object("new", Bank()),
+        lambda: client.delete_object("old"),
+        lambda: bank.delete(when=lambda _: True),
+    ]
+
+
+async def _put_atomically(t: quorate.AsyncTransaction) -> None:
+    t.put("a", await t.get("a", 0) + 1)
+
+
+@on_site
+async def test_each_write_takes_effect_for_a_holder_and_none_for_a_former_one(site: Site) -> None:
+    """The former holder still sees `held`, so it is the store that rejects its writes."""
+    holder = await held_lock(site)
+    for write in await each_kind_of_write(site):
+        before, former = await all_data(site.client), await broken_lock(site)
+        with pytest.raises(LockLost, match="'broken'"):
+            await fenced(former, write)
+        assert not former.held
+        assert await all_data(site.client) == before
+        await fenced(holder, write)
+        assert await all_data(site.client) != before
+
+
+@on_site
+async def test_a_fence_does_not_change_the_result_of_a_write(site: Site) -> None:
+    client = site.client
+    with (await held_lock(site)).fenced():
+        revision = await client.put("a", "1", ttl=50)
+        assert (await client.swap("a", "2")).mod_revision == revision
+        result = await client.txn(Key("a").version == 9, otherwise=[Key("a").get()])
+        assert (result.succeeded, result.results[0].items[0].value) == (False, b"2")
+        assert await client.compare_and_set("a", "1", "3") == 0
+        assert (await client.delete_range(prefix="a"), await client.delete("a")) == (1, 0)
+
+
+@on_site
+async def test_a_write_that_cannot_be_fenced_is_rejected_only_within_the_block(site: Site) -> None:
+    client, lock = site.client, await held_lock(site)
+    bank, lease = await site.open(client=client), client.lease(60)
+    await lease.grant()
+    async with client.join_group("group", "me", messages=int) as group:
+        harmless: list[Write] = [
+            lambda: group.send(1),
+            lease.revoke,
+            lambda: client.break_lock("x"),
+        ]
+        others: list[Write] = [
+            lambda: bank.call_tentative(Bank.deposit, "ada", 1),
+            lambda: client.jobs.pause("job"),
+            lambda: client.users.remove("ada"),
+            lambda: client.compact(1),
+            lambda: client.set_limits(quota_bytes=1),
+            lambda: site.new_client(namespace="other").put("a", "1"),
+        ]
+        for write in harmless + others:
+            with pytest.raises(UsageError, match="'held'"):
+                await fenced(lock, write)
+        for write in harmless:
+            await write()
+
+
+@on_site
+async def test_a_block_may_use_leases_locks_and_other_clients_of_its_store(site: Site) -> None:
+    client, other = site.client, site.new_client()
+    async with client.lock("a") as lock, lock.fenced(), client.lock("b"), client.lease(5) as lease:
+        await other.put("key", "1", lease=lease)
+    assert await client.get("key") is None
+    with pytest.raises(LockLost):
+        await fenced(await broken_lock(site), lambda: other.put("key", "2"))
+
+
+@on_site
+async def test_nested_blocks_need_all_of_their_locks(site: Site) -> None:
+    outer, inner = await held_lock(site), await broken_lock(site)
+    with outer.fenced():
+        with pytest.raises(LockLost, match="'broken'"):
+            await fenced(inner, lambda: site.client.put("a", "1"))
+        await site.client.put("a", "2")
+    outer, inner = await broken_lock(site), outer
+    with outer.fenced(), inner.fenced(), pytest.raises(LockLost, match="'broken'"):
+        await site.client.put("a", "3")
+    assert inner.held
+    assert (await site.client.get("a")).value == b"2"
+
+
+@on_site
+async def test_a_block_within_an_atomic_function_fences_its_commit(site: Site) -> None:
+    lock = await broken_lock(site)
+
+    @site.client.atomic
+    async def write(t: quorate.AsyncTransaction) -> None:
+        with lock.fenced():
+            t.put("a", 1)
+
+    with pytest.raises(LockLost):
+        await write()
+    assert await site.client.get("a") is None
+
+
+@on_site
+async def test_a_task_keeps_the_fence_of_the_block_that_has_created_it(site: Site) -> None:
+    async def write_later() -> None:
+        await asyncio.sleep(1)
+        await site.client.put("a", "late")
+
+    async with site.client.lock("a") as lock, lock.fenced():
+        task = asyncio.create_task(write_later())
+    await site.client.put("a", "unfenced")
+    with pytest.raises(LockLost):
+        await task
+
+
+@on_site
+async def test_only_a_holder_can_enter_the_block(site: Site) -> None:
+    """A waiter has a key in the queue too, which must not pass for a hold."""
+    await held_lock(site)
+    waiter = site.new_client().lock("held")
+    waiting = asyncio.create_task(waiter.acquire())
+    await asyncio.sleep(1)
+    with pytest.raises(LockLost):
+        waiter.fenced()
+    waiting.cancel()
+
+
+@on_site
+async def test_a_new_store_id_ends_the_hold_although_its_key_exists(site: Site) -> None:
+    """A restored backup can contain a former holder's key. `raise-tokens` has the same effect."""
+    client = site.client
+    box = await site.open(Box, client)
+    writes: list[Write] = [
+        lambda: client.put("a", "1"),
+        client.atomic(_put_atomically),
+        lambda: box.call(Box.put, "a"),
+        lambda: box.call(Box.take),  # which changes nothing, and so sends no entry
+    ]
+    for number, write in enumerate(writes):
+        lock = await held_lock(site, f"lock {number}")
+        await core_of(client).write(messages.RaiseTokens(lock.token + 10**12))
+        await asyncio.sleep(1)
+        assert lock.held
+        with pytest.raises(LockLost):
+            await fenced(lock, write)
+        assert not lock.held
+    assert (await client.get("a"), await box.read(lambda it: it.items)) == (None, [])
+
+
+@on_site
+async def test_a_wrong_store_id_of_the_caller_does_not_end_the_hold(site: Site) -> None:
+    lock = await held_lock(site)
+    with pytest.raises(WrongStore):
+        await fenced(lock, lambda: site.client.put("a", "1", store_id=lock.lineage))
+    assert lock.held
+
+
+@on_site
+async def test_a_lost_lock_fails_only_its_own_calls_in_a_batch(site: Site) -> None:
+    box, counter = await site.open(Box, site.client), site.client.state_machine("count", Counter())
+    await counter.submit(b"0")
+    holder = await held_lock(site)
+    for write in lambda: box.call(Box.put, "item"), lambda: counter.submit(b"1"):
+        calls = fenced(holder, write), fenced(await broken_lock(site), write), write()
+        results = await asyncio.gather(*calls, return_exceptions=True)
+        assert [isinstance(result, LockLost) for result in results] == [False, True, False]
+    assert (await box.read(lambda it: len(it.items)), await counter.submit(b"0")) == (2, b"2")
+
+
+@on_site
+async def test_an_unfenced_call_never_sees_the_call_of_a_former_holder(site: Site) -> None:
+    """In one batch, `put` and `take` undo each other, so the store is sent no entry."""
+    box = await site.open(Box, site.client)
+    await box.call(Box.put, "first")
+    await box.call(Box.take)
+    stale = fenced(await broken_lock(site), lambda: box.call(Box.put, "stale"))
+    put, taken = await asyncio.gather(stale, box.call(Box.take), return_exceptions=True)
+    assert (type(put), taken) == (LockLost, None)
+
+
+@on_site
+async def test_a_batch_has_fewer_comparisons_than_etcd_allows(site: Site) -> None:
+    """Calls under 40 locks arrive together, and need a second entry for the last 8."""
+    box, sizes = await site.open(Box, site.client), []
+    locks = [await held_lock(site, f"lock {number}") for number in range(BATCH_FENCES_MAX + 8)]
+    append = MachineLog.append_if_held
+    site.patch(MachineLog, "append_if_held", lambda *it: sizes.append(len(it[-1])) or append(*it))
+    await asyncio.gather(*(fenced(lock, lambda: box.call(Box.put, "a")) for lock in locks))
+    assert sizes == [BATCH_FENCES_MAX, 8]
+
+
+@on_site
+async def test_a_call_whose_response_was_lost_is_not_told_that_it_had_no_effect(site: Site) -> None:
+    """The entry is logged, its response is lost, and the lock is broken. The retry then fails its
+    fence, before the copy's watch has shown the original."""
+    bank, lock = await site.open(client=site.client), await held_lock(site)
+
+    async def retried(append: Write) -> bool:
+        assert await append()
+        await site.new_client().break_lock("held")
+        retries.append(await append())
+        return retries[0]
+
+    retries: list[bool] = []
+    site.intercept_once(MachineLog, "append_if_held", retried)
+    assert await fenced(lock, lambda: bank.call(Bank.deposit, "ada", 5)) == 5
+    await asyncio.sleep(1)
+    assert (retries, await bank.read(Bank.balance, "ada")) == ([False], 5)
+
+
+@on_site
+async def test_a_call_whose_request_was_lost_is_told_that_it_had_no_effect(site: Site) -> None:
+    """The retry shows that the original is absent, and the original fails too when it arrives."""
+    bank, lock, delayed = await site.open(client=site.client), await held_lock(site), []
+    operator = site.new_client()
+
+    async def lost(append: Write) -> bool:
+        delayed.append(append)
+        await operator.break_lock("held")
+        raise OutcomeUnknown("no response")
+
+    site.intercept_once(MachineLog, "append_if_held", lost)
+    with pytest.raises(LockLost):
+        await fenced(lock, lambda: bank.call(Bank.deposit, "ada", 5))
+    with pytest.raises(LockLost):
+        await delayed[0]()
+    assert await bank.read(Bank.balance, "ada") == 0
+
+
+@on_site
+async def test_resolve_tells_whether_a_write_in_doubt_has_passed_its_fence(site: Site) -> None:
+    async def without_response(write: Write) -> None:
+        result = await write()
+        raise OutcomeUnknown("no response", lambda _timeout: asyncio.sleep(0, result))
+
+    await site.client.put("a", "old")
+    outcomes = []
+    for make_lock in held_lock, broken_lock:
+        lock = await make_lock(site)
+        site.intercept_once(ClientCore, "write", without_response)
+        with pytest.raises(OutcomeUnknown) as unknown:
+            await fenced(lock, lambda: site.client.swap("a", "new"))
+        outcomes.append(await site.client.resolve(unknown.value))
+    assert (outcomes[0].previous[0].value, outcomes[1]) == (b"old", None)
+
+
+# The blocking client.
+
+
+@pytest.fixture
+def client(folder: Path) -> Iterator[quorate.Client]:
+    with quorate.Client(folder, timeout=HANG_S) as client:
+        yield client
+
+
+def test_a_thread_is_fenced_by_its_own_block(client: quorate.Client) -> None:
+    lock = client.lock("a", ttl=HANG_S)
+    lock.acquire()
+    block = lock.fenced()
+
+    def write(value: str) -> None:
+        with block:
+            client.put("key", value)
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(write, "held").result()
+        client.break_lock("a")
+        with pytest.raises(LockLost):
+            pool.submit(write, "lost").result()
+        pool.submit(client.put, "other", "unfenced").result()
+    assert client.get("key").value == b"held"
+    lock.release()
+
+
+def test_the_run_of_a_unit_test_fences_without_a_lock_in_the_store(client: quorate.Client) -> None:
+    run = singleton_run()
+    with run.fenced():
+        client.put("key", "held")
+        stop_run(run, lose_lock=True)
+        with pytest.raises(LockLost):
+            client.put("key", "lost")
+    assert client.get("key").value == b"held"
+
+
+def test_a_block_that_ends_in_another_context_says_that_it_has_fenced_nothing() -> None:
+    """FastAPI runs a dependency with `yield` like this."""
+
+    def dependency() -> Iterator[None]:
+        with singleton_run("job").fenced():
+            yield
+
+    steps = dependency()
+    contextvars.copy_context().run(next, steps)
+    with pytest.raises(UsageError, match="'job'"):
+        contextvars.copy_context().run(next, steps)
+
+
+def test_a_block_that_is_entered_by_hand_leaves_the_enclosing_one_active() -> None:
+    block = singleton_run().fenced()
+    with block:
+        with contextlib.ExitStack() as stack:
+            stack.enter_context(block)
+        assert len(active_fences()) == 1
+    assert not active_fences()
+
+
+def test_an_interrupt_never_leaves_a_fence_behind() -> None:
+    """A worker of Celery would otherwise get LockLost from all writes of its later tasks."""
+    run = singleton_run()
+
+    def enter_and_leave() -> None:
+        with run.fenced():
+            pass
+
+    for _ in interrupt_everywhere(enter_and_leave):
+        assert not active_fences()

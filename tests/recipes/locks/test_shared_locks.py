@@ -1,0 +1,145 @@
+"""Readers share a lock, and nobody enters beyond the limit of a contender ahead."""
+
+from __future__ import annotations
+
+import asyncio
+import pickle
+from pathlib import Path
+
+import pytest
+
+import quorate
+from quorate import AsyncLock, InvalidType, UsageError
+from quorate.store.state import keyspace
+from support.recipes.objects import Site, on_site
+
+READER = 0
+"""Stands for `shared=True` in a list of permits."""
+
+
+def lock_with(site: Site, permits: int) -> AsyncLock:
+    if permits == READER:
+        return site.client.lock("catalog", shared=True)
+    return site.client.semaphore("catalog", permits)
+
+
+async def queue_up(site: Site, *permits: int) -> list[asyncio.Task[None]]:
+    """Let contenders join in this order. Each holds the lock until its task is cancelled."""
+
+    async def hold(lock: AsyncLock) -> None:
+        async with lock:
+            asyncio.current_task().set_name("holding")
+            await asyncio.Future()
+
+    tasks = []
+    for each in permits:
+        tasks.append(asyncio.create_task(hold(lock_with(site, each))))
+        site.stack.callback(tasks[-1].cancel)
+        await asyncio.sleep(0.1)
+    return tasks
+
+
+async def holders(site: Site, tasks: list[asyncio.Task[None]]) -> list[int]:
+    """Return the positions of the tasks that are in their blocks, as `locks` lists them too."""
+    await asyncio.sleep(1)
+    live = [task for task in tasks if not task.done()]
+    listed = [entry.holds for entry in await site.client.locks()]
+    assert listed == [task.get_name() == "holding" for task in live]
+    return [tasks.index(task) for task in live if task.get_name() == "holding"]
+
+
+@on_site
+async def test_a_writer_waits_for_earlier_readers_and_later_readers_wait_for_it(site: Site) -> None:
+    tasks = await queue_up(site, READER, READER, 1, READER, READER)
+    for leaving, expected in (1, [0, 1]), (0, [0]), (2, [2]), (3, [3, 4]):
+        assert await holders(site, tasks) == expected
+        tasks[leaving].cancel()
+
+
+@on_site
+async def test_a_writer_that_gives_up_lets_the_readers_behind_it_in(site: Site) -> None:
+    tasks = await queue_up(site, READER, 1, READER, 1, READER)
+    tasks[1].cancel()
+    assert await holders(site, tasks) == [0, 2]
+
+
+@on_site
+async def test_a_reader_keeps_waiting_if_the_writer_ahead_leaves_behind_another(site: Site) -> None:
+    tasks = await queue_up(site, 1, 1, READER)
+    tasks[1].cancel()
+    assert await holders(site, tasks) == [0]
+
+
+@on_site
+async def test_a_semaphore_obeys_the_lowest_limit_ahead_of_it(site: Site) -> None:
+    """A lock admits nobody else, and the semaphore with 2 permits then admits one more."""
+    tasks = await queue_up(site, 1, 2, 5, 5, 5)
+    for leaving, expected in (0, [0]), (1, [1, 2]), (2, [2, 3, 4]):
+        assert await holders(site, tasks) == expected
+        tasks[leaving].cancel()
+
+
+@on_site
+async def test_a_semaphore_that_has_waited_still_obeys_a_lock_ahead(site: Site) -> None:
+    """The store wakes the last contender when one key is ahead, but that key is a lock's."""
+    tasks = await queue_up(site, 1, 2, 2)
+    tasks[1].cancel()
+    assert await holders(site, tasks) == [0]
+
+
+@on_site
+async def test_a_reader_finds_a_writer_on_a_later_page_of_the_queue(site: Site) -> None:
+    site.patch(keyspace, "PAGE_MAX", 2)
+    tasks = await queue_up(site, 1, *[READER] * 4)
+    await asyncio.sleep(1)
+    assert [task.get_name() == "holding" for task in tasks] == [True, *[False] * 4]
+
+
+@on_site
+async def test_locked_and_an_attempt_without_waiting_agree(site: Site) -> None:
+    """Behind two readers, there is room for a reader, and for a semaphore with 3 permits."""
+    await queue_up(site, READER, READER)
+    for permits, is_free in (READER, True), (3, True), (2, False), (1, False):
+        lock = lock_with(site, permits)
+        assert (not await lock.locked(), await lock.acquire(blocking=False)) == (is_free, is_free)
+        if is_free:
+            await lock.release()
+    await queue_up(site, 1)
+    reader = lock_with(site, READER)
+    assert (await reader.locked(), await reader.acquire(blocking=False)) == (True, False)
+
+
+@on_site
+async def test_breaking_a_shared_lock_evicts_its_readers_and_no_waiter(site: Site) -> None:
+    tasks = await queue_up(site, READER, READER, 1, READER)
+    assert await site.client.break_lock("catalog")
+    await asyncio.gather(*tasks[:2], return_exceptions=True)
+    assert await holders(site, tasks) == [2]
+
+
+@on_site
+async def test_a_task_cannot_nest_a_shared_hold_with_any_other_hold(site: Site) -> None:
+    """Two shared holds would deadlock when a writer queues between them, so they never work."""
+    for outer, inner in (READER, READER), (READER, 1), (1, READER), (3, READER), (1, 3):
+        async with lock_with(site, outer):
+            with pytest.raises(UsageError, match="'catalog'"):
+                await lock_with(site, inner).acquire()
+    async with lock_with(site, 2), lock_with(site, 3):
+        assert len(await site.client.locks()) == 2
+
+
+@on_site
+async def test_what_needs_one_holder_rejects_a_shared_lock(site: Site) -> None:
+    async with lock_with(site, READER) as lock:
+        with pytest.raises(UsageError, match="shared"):
+            await lock.publish("value")
+        with pytest.raises(UsageError, match="shared"):
+            quorate.fence_headers(lock)
+
+
+def test_shared_must_be_a_bool_and_survives_pickling(tmp_path: Path) -> None:
+    client = quorate.Client(tmp_path)
+    with pytest.raises(InvalidType, match="shared"):
+        client.lock("catalog", shared="false")
+    locks = client.lock("a", shared=True), client.lock("a"), client.semaphore("a", 2**40)
+    assert [lock.shared for lock in pickle.loads(pickle.dumps(locks))] == [True, False, False]
