@@ -78,7 +78,7 @@ PBFT = signed_config.signed_by(
 NEVER_SENT = {
     *("Propose", "ReadIndex", "Truncate", "Begin", "SnapshotRestored"),
     *("AddLearner", "RemoveMember", "TransferLeadership"),
-    *("Invoke", "Executed", "Restored", "Answered", "Tick", "Rekeyed"),
+    *("Invoke", "Executed", "Restored", "Answered", "Tick", "Rekeyed", "Rescoped", "Abstain"),
 }
 """The messages that a process gives only to its own actor. They may change freely."""
 

@@ -5,21 +5,24 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from msgspec import msgpack
 from msgspec.structs import replace
 
 from protocols.byzantine.pbft.test_pbft import NODES, PA, A, cast, ordered, sends
 from protocols.byzantine.pbft.test_pbft_clock import CLOCK, NOW_MS, TimedCast, proposal
 from protocols.byzantine.pbft.test_pbft_clock import sealed as signed
 from protocols.byzantine.pbft.test_pbft_view_change import GENESIS, START, leaving
+from quorate._util.msgpack_scan import scan
 from quorate.errors import UsageError
 from quorate.kernel import Authenticated, Ignore, Map, Message, Receive, Send, Signed, Timeout
 from quorate.properties.replication import Performed
-from quorate.protocols.byzantine.pbft import bounds, new_view
+from quorate.protocols.byzantine.pbft import bounds, new_view, replica
 from quorate.protocols.byzantine.pbft.bounds import PROPOSALS_MAX, TEXT_LENGTH_MAX, is_bounded
 from quorate.protocols.byzantine.pbft.messages import (
     Checkpoint,
     Commit,
     Decision,
+    Group,
     MissingBatch,
     NewView,
     Prepare,
@@ -37,6 +40,7 @@ from quorate.protocols.byzantine.pbft.messages import (
     group_of,
 )
 from quorate.protocols.byzantine.pbft.replica import OVERSIZED, TIMESTAMP_MAX, Replica
+from quorate.protocols.byzantine.pbft.resend_limit import MESSAGE_BYTES
 from quorate.protocols.byzantine.pbft.state import (
     BATCH_BYTES_SOFT,
     BATCH_MAX,
@@ -182,17 +186,54 @@ def test_a_view_starts_with_a_full_window_after_many_failed_views(nodes: int) ->
         assert actor.view_start.digests == tuple(prepared[seq].digest for seq in seqs)
 
 
-def test_the_largest_new_view_fits_into_a_frame() -> None:
-    """All numbers have the longest encoding, and the view changes have MACs for every replica."""
-    group = group_of(REPLICAS_MAX, False, CHECKPOINT_INTERVAL, WINDOW, 0, True)
+def largest_new_view(group: Group, count: int) -> NewView:
+    """A new view with `count` view changes, which have MACs for every replica. All numbers have the
+    longest encoding."""
     name = bytes(bounds.DIGEST_BYTES_MAX)
     votes = ((FAR, Vote(FAR, name)),) * WINDOW
     body = ViewChangeBody(FAR, FAR, ((FAR, name),) * 4, votes, votes * PROPOSALS_MAX)
-    vote = ViewChange(Authenticated("r1", body, group.nodes, (bytes(16),) * REPLICAS_MAX))
+    vote = ViewChange(Authenticated("r1", body, group.nodes, (bytes(16),) * len(group.nodes)))
     assert is_bounded(group, vote)
-    empty = NewView(FAR, (), ViewStart(FAR, name, (name,) * WINDOW))
+    return NewView(FAR, (vote,) * count, ViewStart(FAR, name, (name,) * WINDOW))
+
+
+def test_the_largest_new_view_fits_into_a_frame() -> None:
+    group = group_of(REPLICAS_MAX, False, CHECKPOINT_INTERVAL, WINDOW, 0, True)
+    empty, [vote] = largest_new_view(group, 0), largest_new_view(group, 1).votes
     long_names = REPLICAS_MAX * NAME_LENGTH_MAX
     assert size_of(empty) + REPLICAS_MAX * (size_of(vote) + long_names) < Limits().frame_bytes
+
+
+@pytest.mark.parametrize("count", [4, REPLICAS_MAX])
+def test_the_limit_of_elements_is_just_above_the_largest_new_view(count: int) -> None:
+    """Only one view change is encoded, because each further one adds the same elements."""
+    group = group_of(count, False, CHECKPOINT_INTERVAL, WINDOW, 0, True)
+    empty, one = (
+        scan(msgpack.encode([("r1", "r2", largest_new_view(group, votes))]), FAR).elements
+        for votes in (0, 1)
+    )
+    assert 0.85 < (empty + count * (one - empty)) / bounds.elements_max(group) < 1
+
+
+def test_a_backup_parks_only_the_most_urgent_unverified_batches(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """There is room for two batches, and r2 has executed batch 1 without having verified it. A
+    batch that was dropped is accepted when it is resent, once another backup has vouched for it."""
+    forged = Authenticated("c1", Operation("c1", 1, bytes(1 << 20)), ())
+    monkeypatch.setattr(replica, "PARKED_BYTES_MAX", 5 << 19)
+    table = cast()
+    table.actors["r2"] = replace(table.actors["r2"], state=Snapshot(1))
+    for seq in (1, 4, 3, 2):
+        table.say("r1", "r2", ordered(forged, seq=seq))
+    assert sorted(table.actors["r2"].unverified) == [2, 3]
+    table.say("r3", "r2", Prepare(0, 4, batch_digest((forged,))))
+    assert sends(table.say("r1", "r2", ordered(forged, seq=4)))
+
+
+def test_a_backup_can_park_a_pipeline_of_the_largest_batches() -> None:
+    largest_bytes = BATCH_BYTES_SOFT + bounds.OPERATION_BYTES_MAX + (BATCH_MAX + 1) * MESSAGE_BYTES
+    assert replica.PIPELINE * largest_bytes <= bounds.PARKED_BYTES_MAX < 64 << 20
 
 
 def test_a_cluster_with_more_replicas_is_rejected() -> None:

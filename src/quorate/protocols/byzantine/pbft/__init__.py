@@ -21,7 +21,7 @@ Parts: `replica` and `client` are the roles, and `messages` and `state` hold wha
 `checkpoint_votes`, `view_changes` and `new_view` have the rules for checkpoints and view changes,
 `pending` those for waiting requests, and `bounds` the limits for messages. `host` tracks the
 service that executes the requests. `clock`, `delays`, `reading`, `forwarding`, `min_throughput`,
-`resend_limit` and `tentative` are extensions.
+`rejoining`, `resend_limit` and `tentative` are extensions.
 `shipped` is the configuration that the Quorate service runs, and `stub_host` stands in for that
 service in the worlds `shipped` and `shipped_small`. The worlds `main` and `small` run the paper's
 protocol.

@@ -52,6 +52,18 @@ PROPOSALS_MAX = 16
 
 Each failed view may add a batch, so without this limit a view change would have no largest size.
 """
+PARKED_BYTES_MAX = 32 << 20
+"""How many bytes of batches a backup keeps until it can verify them: a pipeline of the largest."""
+
+
+def elements_max(group: Group) -> int:
+    """Return a limit for the msgpack elements of a message, which is checked before decoding.
+
+    The largest message is a new view. It has a view change of each replica, with one prepared and
+    `PROPOSALS_MAX` pre-prepared votes for each batch of the window. A vote has seven elements, and
+    an eighth leaves room for everything else.
+    """
+    return 8 * (1 + PROPOSALS_MAX) * group.window * len(group.nodes)
 
 
 def is_bounded(group: Group, message: Message) -> bool:
