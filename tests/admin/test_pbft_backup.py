@@ -18,7 +18,7 @@ from quorate.admin.pbft_backup import copy_store
 from quorate.admin.restore import restore_new_cluster
 from quorate.admin.store_admin import admin_of
 from quorate.cli import run as quorate
-from quorate.errors import BadMessage, UsageError
+from quorate.errors import UsageError
 from quorate.kernel import Signed
 from quorate.protocols.byzantine.pbft.messages import Request
 from quorate.protocols.byzantine.pbft.state import Operation
@@ -116,8 +116,8 @@ def test_a_request_from_before_a_restore_cannot_be_replayed() -> None:
         Request(Signed(name, Operation(name, 1, b"")))
     )
     assert node_credentials("n1", key, members)[1].verify(request) == request
-    with pytest.raises(BadMessage):
-        node_credentials("n1", key, replace(members, generation=1))[1].verify(request)
+    replayed = node_credentials("n1", key, replace(members, generation=1))[1].verify(request)
+    assert not replayed.sealed.convinces("n1")
 
 
 def hosts() -> list[str]:

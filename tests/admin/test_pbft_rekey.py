@@ -53,14 +53,14 @@ from support.simulator import World, run_seed
 from support.store.audit_events import AuditEvents
 from support.system.liars import operations
 from support.system.liars.forgery import rewrites
-from support.system.simulated_pbft import NAMES, SimulatedCluster
+from support.system.simulated_pbft import NAMES, SimulatedCluster, with_small_window
 from support.waiting import HANG_S
 
 
 @pytest.fixture
 def small_window() -> Iterator[None]:
     with (
-        mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=4, WINDOW=8),
+        with_small_window(),
         mock.patch.multiple(pbft_rekey, WINDOW=8, NULL_REQUESTS=4),
     ):
         yield
@@ -98,9 +98,7 @@ def test_a_silent_replica_does_not_lower_the_recovery_point(
 
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.parametrize("is_recovered", [True, False])
-def test_the_view_change_of_a_replaced_disk_counts_only_until_the_recovery(
-    is_recovered: bool,
-) -> None:
+def test_the_view_change_of_a_replaced_disk_does_not_count(is_recovered: bool) -> None:
     """n3 leaves view 0 alone, loses its disk, and votes in view 0 again. Then n1 becomes faulty.
 
     n1 leaves n2 out of a write, and sends a view change that omits the write. With the view change
@@ -158,19 +156,18 @@ def test_the_view_change_of_a_replaced_disk_counts_only_until_the_recovery(
         await world.host("n1").run(send, false)
         await asyncio.sleep(0.5)
         is_omitted: bool = actor("n2").leads and actor("n2").view_start.last < written
-        if is_recovered:
-            hidden.clear()
-            for name in NAMES:
-                world.host(name).crash()
-                world.host(name).restart()
-            async with AsyncClient(cluster.connection(), timeout=60) as client:
-                await client.put("other", "")
-                item = await client.get("invoice")
-            assert item is not None
-            assert item.value == b"paid"
+        hidden.clear()
+        for name in NAMES:
+            world.host(name).crash()
+            world.host(name).restart()
+        async with AsyncClient(cluster.connection(), timeout=60) as client:
+            await client.put("other", "")
+            item = await client.get("invoice")
+        assert item is not None
+        assert item.value == b"paid"
         return is_omitted
 
-    assert result_of(scenario) != is_recovered
+    assert not result_of(scenario)
 
 
 @pytest.mark.usefixtures("small_window")

@@ -1,6 +1,6 @@
-"""The campaign `wrong_volumes` on four PBFT replicas.
+"""The campaign `wrong_volumes` on four PBFT replicas, or on as many as given.
 
-To find failing seeds: `PYTHONPATH=tests python -m campaigns.wrong_volumes_pbft FROM TO`.
+To find failing seeds: `PYTHONPATH=tests python -m campaigns.wrong_volumes_pbft FROM TO [REPLICAS]`.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from quorate.store.api.pbft.signatures import public_key
 from quorate.store.api.pbft.signed_config import new_private_key, signed_by
 from quorate.store.config.files import Config
 from support.simulator import World, run_seed
+from support.system.simulated_pbft import with_small_window
 
 
 class PbftSite(PaxosSite):
@@ -28,8 +29,8 @@ class PbftSite(PaxosSite):
 
     has_followers = False
 
-    def __init__(self, world: World) -> None:
-        super().__init__(world, 4)
+    def __init__(self, world: World, count: int = 4) -> None:
+        super().__init__(world, count)
         self._keys = {name: new_private_key() for name in self.names}
         replicas = {
             name: replace(replica, key=public_key(self._keys[name]))
@@ -60,8 +61,13 @@ class PbftSite(PaxosSite):
             super().mount([name], Volume.NONE if is_former else volume)
 
 
-scenario = partial(wrong_volumes.scenario, site_class=PbftSite)
+async def scenario(world: World, count: int = 4) -> int:
+    """Run the campaign with a small window, because each new disk waits for two windows."""
+    with with_small_window():
+        return await wrong_volumes.scenario(world, partial(PbftSite, count=count))
+
 
 if __name__ == "__main__":
     seeds = range(*map(int, sys.argv[1:3]))
-    print(json.dumps(summary(run_seed(scenario, seed) for seed in seeds), indent=1))
+    sized = partial(scenario, count=int(sys.argv[3]) if sys.argv[3:] else 4)
+    print(json.dumps(summary(run_seed(sized, seed) for seed in seeds), indent=1))

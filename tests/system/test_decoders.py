@@ -69,7 +69,7 @@ from quorate.store.etcd import grpc, schema
 from quorate.store.health.registry import HealthRegistry
 from quorate.store.replication.pbft import store_record
 from quorate.store.replication.pbft.access import AccessControl
-from quorate.store.replication.pbft.execution import Executor, _decode_requests
+from quorate.store.replication.pbft.execution import Executor, decode_requests
 from quorate.store.replication.pbft.reads import FastReads
 from quorate.store.replication.snapshots import SnapshotStore
 from quorate.store.replication.statistics import Statistics
@@ -285,7 +285,7 @@ def answer(data: bytes, _: Path) -> None:
     lambda _: [pack(REQUESTS[:2]), pack([("w", 1, 1, 1, 0, [(99, b"")]), ("later", 1)])],
 )
 def pbft_operation(data: bytes, _: Path) -> None:
-    _decode_requests(data, store_format.FORMAT)
+    decode_requests(data, store_format.FORMAT)
 
 
 @fuzzed("store/replication/pbft/reads.py", lambda _: [pack(REQUESTS[1:2])])

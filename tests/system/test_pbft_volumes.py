@@ -22,6 +22,7 @@ from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.target import StoreTarget
 from support.simulator import World, run_seed
+from support.system.simulated_pbft import with_small_window
 
 SETTLE_S = 5.0
 
@@ -112,14 +113,15 @@ async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_move
 
 @on_site
 async def test_all_disks_of_an_idle_cluster_are_replaced_in_turn(site: PbftSite) -> None:
-    site.store_id = await site.create_store(PRODUCTION)
-    for name in site.names:
-        site.mount([name], Volume.NONE)
-        await asyncio.sleep(SETTLE_S)
-        assert site.label(name).stage is Stage.MEMBER
-    site.mount(site.names, Volume.LATEST)
-    async with AsyncClient(site.members) as client:
-        assert await purpose(client) == PRODUCTION
+    with with_small_window():
+        site.store_id = await site.create_store(PRODUCTION)
+        for name in site.names:
+            site.mount([name], Volume.NONE)
+            await asyncio.sleep(SETTLE_S)
+            assert site.label(name).stage is Stage.MEMBER
+        site.mount(site.names, Volume.LATEST)
+        async with AsyncClient(site.members) as client:
+            assert await purpose(client) == PRODUCTION
 
 
 @on_site

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate import AsyncClient, Client, LocalCluster, QuotaExceeded
+from quorate import AsyncClient, Client, LocalCluster, OutcomeUnknown, QuotaExceeded
 from quorate.client import housekeeping
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.replication import client_memory
@@ -83,7 +83,8 @@ def test_clients_continue_when_their_sessions_have_no_room(
                 await web.put(f"web/{number}", "")
             await root.users.set_quota("web", 1)
             await asyncio.gather(*(web.delete("web/none") for _ in range(10)))
-            with pytest.raises(QuotaExceeded):
+            # A faulty replica could have the write executed once there is room for its session.
+            with pytest.raises(OutcomeUnknown if protocol == "pbft" else QuotaExceeded):
                 await late.delete("web/0")
             assert all(await asyncio.gather(*(web.delete(f"web/{it}") for it in range(30))))
             await root.users.set_quota("web", None)

@@ -17,6 +17,7 @@ from quorate.store.api.messages import (
     RETIRED_KEY,
     Get,
     MemberRole,
+    ReplicaRole,
     Report,
     SnapshotTransfer,
     WhoAmI,
@@ -94,7 +95,7 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
                 f"{problem}; {foreign_replicas.REMEDY}"
                 for problem in foreign_replicas.problems_in(reports)
             ),
-            *[report.problem for report in reports if report.problem and leader is None][:1],
+            *_problems(reports, leader),
             *sorted({report.warning for report in reports if report.warning}),
             *([str(retirement)] if retirement else []),
         ],
@@ -120,6 +121,14 @@ async def check_retired(target: StoreTarget) -> StoreRetired | None:
     finally:
         await transport.close()
     return None
+
+
+def _problems(reports: Sequence[Report], leader: Report | None) -> list[str]:
+    """Return why there is no leader, or why replicas of a Byzantine cluster do not vote."""
+    problems = [report.problem for report in reports if report.problem]
+    if leader is None:
+        return problems[:1]
+    return problems if leader.role is ReplicaRole.PRIMARY else []
 
 
 def _progress(transfer: SnapshotTransfer) -> str:

@@ -6,7 +6,9 @@ import asyncio
 import secrets
 import sys
 from collections.abc import Awaitable, Callable, Mapping
+from contextlib import AbstractContextManager
 from typing import Any
+from unittest import mock
 
 from msgspec.structs import replace
 
@@ -15,6 +17,7 @@ from quorate.errors import DataLost, UsageError
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.server.replica import Server
 from quorate.store.api.auth_tokens import hash_token
+from quorate.store.api.pbft import credentials as pbft_credentials
 from quorate.store.api.pbft.signed_config import new_private_key, signed_by
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Auth, Members, Replica
@@ -26,6 +29,11 @@ NAMES = ("n1", "n2", "n3", "n4")
 WAIT_S = 10.0
 
 Liar = Callable[[Server], None]
+
+
+def with_small_window() -> AbstractContextManager[Any]:
+    """Let new clusters take a checkpoint every 4 batches, so that a disk rejoins after about 20."""
+    return mock.patch.multiple(pbft_credentials, CHECKPOINT_INTERVAL=4, WINDOW=8)
 
 
 class SimulatedCluster:

@@ -149,11 +149,11 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
             await one.put("k", "0")
-            await settled(cluster, 1)
+            await settled(cluster, 2)  # a new store orders the first check of a token, too
             before = cluster.sent()
             for number in range(10):
                 await one.put("k", str(number))
-            await settled(cluster, 11)
+            await settled(cluster, 12)
             requests = 10  # from the client to the primary
             cost = requests + cluster.sent() - before
             assert cost == 10 * (2 * nodes**2 - nodes + 1) == 10 * pbft.cost(nodes).messages

@@ -71,7 +71,7 @@ def test_a_lease_from_an_old_stamp_lasts_its_ttl() -> None:
     def backdates(server: Server) -> None:
         class Backdating(Clinging):
             def new_stamp(self, ctx: Context) -> Stamp | None:
-                if self.state.count:
+                if self.state.count > 1:  # the client's check of its token comes first
                     return Clinging.new_stamp(self, ctx)
                 assert self.group.clock is not None
                 return self.group.clock.stamp(self.now_ms(ctx) - 6_000, 6_000)

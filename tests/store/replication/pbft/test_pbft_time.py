@@ -196,10 +196,12 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
 
 
 def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
+    """The three batches are the put, the tick, and a new store's first read, which is ordered."""
+
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         assert await lifetime_s(world, cluster, client) == pytest.approx(TTL_S + MARGIN_S, abs=0.1)
         await asyncio.sleep(3)
-        assert [cluster.replicator(name).machine.slot for name in NAMES] == [2] * 4
+        assert [cluster.replicator(name).machine.slot for name in NAMES] == [3] * 4
         assert views(cluster) == [0] * 4
 
     simulated(work)

@@ -14,8 +14,17 @@ from msgspec.structs import replace
 
 from quorate.errors import StorageError
 from quorate.kernel import Map, Signed
-from quorate.protocols.byzantine.pbft.messages import Commit, Fetch, PrePrepare, Request, Tick
-from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation, Vote
+from quorate.protocols.byzantine.pbft.messages import (
+    Abstain,
+    Commit,
+    Fetch,
+    PrePrepare,
+    Rekeyed,
+    Request,
+    Rescoped,
+    Tick,
+)
+from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation, Snapshot
 from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.messages import ReplicaRole
@@ -31,16 +40,22 @@ from support.virtual_time import in_virtual_time
 BLANK = StoreLabel()
 FOUNDER = replace(MEMBER, stage=Stage.FOUNDER)
 LEARNER = replace(MEMBER, stage=Stage.LEARNER)
-COPY = replace(MEMBER, stage=Stage.COPY)
-FORK = replace(MEMBER, stage=Stage.FORK)
-RENAMED = StoreLabel(Stage.MEMBER, StoreHistory(STORE_ID + 1, STORE_ID, STORE_ID))
+COPY = replace(MEMBER, stage=Stage.COPY, scope="a process")
+FORK = replace(MEMBER, stage=Stage.FORK, scope="a process")
+MOVED = StoreHistory(STORE_ID + 1, STORE_ID, STORE_ID)
+RENAMED = StoreLabel(Stage.MEMBER, MOVED, scope=MOVED.scope)
 OTHER = StoreLabel(Stage.MEMBER, StoreHistory(5, 5))
+
+
+def durable(label: StoreLabel) -> StoreLabel:
+    """The parts of a label that a replica stores."""
+    return StoreLabel(label.stage, label.history)
 
 
 def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneReplica:
     """The replica n1, after peers with these labels have connected, one after another."""
     replica = LoneReplica(directory)
-    replica.replicator.store_check.own = own
+    replica.replicator.store_check.own = durable(own)
     replica.node.transport.linked = set()
     for peer, label in zip(PEERS, peers, strict=False):
         replica.node.transport.linked.add(peer)
@@ -66,11 +81,15 @@ def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneRepl
         (COPY, (COPY, FORK, BLANK), FORK),
         (COPY, (COPY, COPY, OTHER), FORK),
         (COPY, (COPY, COPY, RENAMED), COPY),  # n4 has the volume of a rehearsal
+        (COPY, (COPY, COPY, replace(COPY, scope="")), COPY),  # n4 has Quorate 0.1
         (MEMBER, (RENAMED, RENAMED, RENAMED), MEMBER),
     ],
 )
-def test_the_next_stage(tmp_path: Path, own: StoreLabel, peers: Any, expected: StoreLabel) -> None:
-    assert replica_at(tmp_path, own, *peers).replicator.store_check.own == expected
+@in_virtual_time
+async def test_the_next_stage(
+    tmp_path: Path, own: StoreLabel, peers: Any, expected: StoreLabel
+) -> None:
+    assert replica_at(tmp_path, own, *peers).replicator.store_check.own == durable(expected)
     if expected != own:
         assert read_record(tmp_path, has_voted=False).stage is expected.stage
 
@@ -130,6 +149,7 @@ def test_a_blank_replica_follows_the_first_only_during_a_restore(
         (LEARNER, MEMBER, {Fetch, Commit}),
         (MEMBER, LEARNER, {Fetch}),
         (MEMBER, COPY, {Fetch}),
+        (RENAMED, replace(RENAMED, scope=""), set()),  # Quorate 0.1 on moved data
         (MEMBER, OTHER, set()),
         (MEMBER, FORK, set()),
         (MEMBER, RENAMED, set()),
@@ -158,24 +178,104 @@ def test_an_oversized_message_is_dropped_before_its_signatures_are_verified(tmp_
     assert check.filter("n2", sent) == sent[:1]
 
 
+def learner_with_claims(directory: Path, *claims: int) -> LoneReplica:
+    """The learner n1, to which members with these claims have connected."""
+    replica = replica_at(directory, LEARNER)
+    for peer in PEERS:
+        shake_hands(replica, peer, BLANK)  # ends the claim that `LoneReplica` has made for it
+    for peer, claim in zip(PEERS, claims, strict=False):
+        shake_hands(replica, peer, replace(MEMBER, prepared=claim))
+    return replica
+
+
+def shake_hands(replica: LoneReplica, peer: str, label: StoreLabel) -> None:
+    replica.node.transport.linked.add(peer)
+    assert replica.replicator.store_check.admits(peer, b"a label", msgpack.encode(label))
+
+
+def votes_at(replica: LoneReplica, stable: int, claim: int = 10**6, **more: Any) -> bool:
+    """Whether the replica votes at a stable checkpoint, after a later label of n2."""
+    checkpoints = Map({stable: Snapshot(stable)})
+    replica.node.actor = replace(replica.node.actor, checkpoints=checkpoints, **more)
+    replica.replicator.on_message("n2", replace(MEMBER, prepared=claim))
+    return replica.replicator.store_check.own.votes
+
+
+def test_a_learner_votes_two_windows_beyond_the_highest_claim(tmp_path: Path) -> None:
+    """300 + 2 × 512 lies between the checkpoints 1,280 and 1,536. That n2 has gone on since its
+    handshake changes nothing."""
+    replica = learner_with_claims(tmp_path, 300, 0, 0)
+    assert not votes_at(replica, 1280)
+    assert not votes_at(replica, 1536, host=replica.node.actor.host.restore())
+    assert votes_at(replica, 1536, host=replica.node.actor.host.done())
+    assert replica.submitted(Abstain) == [Abstain(False)]
+
+
+def test_a_label_from_an_old_queue_does_not_lower_a_claim(tmp_path: Path) -> None:
+    assert not votes_at(learner_with_claims(tmp_path, 300, 0, 0), 1280, claim=0)
+
+
+@pytest.mark.parametrize("label", [LEARNER, OTHER])
+def test_only_members_of_the_same_store_have_claims(tmp_path: Path, label: StoreLabel) -> None:
+    replica = learner_with_claims(tmp_path, 0, 0)
+    shake_hands(replica, "n4", label)
+    replica.replicator.on_message("n4", label)
+    assert not votes_at(replica, 1280)
+
+
+@pytest.mark.parametrize(("first", "second"), [(0, 10**6), (10**6, 0)])
+def test_the_lower_claim_of_two_handshakes_counts(tmp_path: Path, first: int, second: int) -> None:
+    """Either n2's link has been interrupted, or n2 was faulty and has been repaired."""
+    replica = learner_with_claims(tmp_path, first, 0, 0)
+    shake_hands(replica, "n2", replace(MEMBER, prepared=second))
+    assert votes_at(replica, 1280)
+
+
 @pytest.mark.parametrize(
-    ("last_peer", "executed", "prepared", "expected"),
-    [
-        (MEMBER, 2, (1, 2), MEMBER),
-        (LEARNER, 2, (1, 2), LEARNER),
-        (MEMBER, 1, (1, 2), LEARNER),
-        (MEMBER, 2, (2,), LEARNER),
-    ],
+    ("target", "is_linked", "hurries"),
+    [(1, True, False), (2, True, True), (2, False, False), (2049, True, True), (2050, True, False)],
 )
-def test_a_learner_votes_once_it_has_stored_what_a_quorum_had(
-    tmp_path: Path, last_peer: StoreLabel, executed: int, prepared: Any, expected: StoreLabel
+def test_members_hurry_only_towards_a_checkpoint_within_four_windows(
+    tmp_path: Path, target: int, is_linked: bool, hurries: bool
 ) -> None:
-    faulty = replace(MEMBER, prepared=10**9)
-    replica = replica_at(tmp_path, LEARNER, faulty, replace(MEMBER, prepared=2), last_peer)
-    votes = Map(dict.fromkeys(prepared, Vote(0, b"")))
-    replica.node.actor = replace(replica.node.actor, prepared=votes)
-    replica.replicator.store_check.on_executed(executed)
-    assert replica.replicator.store_check.own == expected
+    """The replica executes batch 1. Four windows are 2,048 batches."""
+    replica = replica_at(tmp_path, MEMBER, replace(LEARNER, prepared=target))
+    if not is_linked:
+        replica.node.transport.linked.clear()
+    replica.replicator.store_check.on_executed(1)
+    assert bool(replica.submitted(Tick)) == hurries
+
+
+@in_virtual_time
+async def test_a_member_accepts_the_scope_of_a_fork_only_without_a_quorum(tmp_path: Path) -> None:
+    """Otherwise the faulty n2 could get view changes accepted that no other member can verify."""
+    replica = replica_at(tmp_path, RENAMED, FORK, RENAMED)
+    check = replica.replicator.store_check
+    assert [check.scope(it) for it in ("n2", "n3", ROOT)] == [FORK.scope, *[MOVED.scope] * 2]
+    replica.node.transport.linked.add("n4")
+    replica.replicator.on_message("n4", RENAMED)
+    await asyncio.sleep(0)
+    assert check.scope("n2") == MOVED.scope
+    assert replica.submitted(Rekeyed) == [Rekeyed("n2")]
+
+    check.enter(Stage.MEMBER, MOVED)  # the record that `start` reads
+    replica.node.transport.linked.remove("n4")
+    check.start()
+    assert check.scope("n2") == FORK.scope
+
+
+@pytest.mark.parametrize("own", [BLANK, COPY, FORK])
+def test_a_replica_that_is_no_member_yet_signs_under_a_scope_of_its_own(
+    tmp_path: Path, own: StoreLabel
+) -> None:
+    first, second = (replica_at(tmp_path, own).replicator.store_check for _ in range(2))
+    assert first.scope("n1") not in (second.scope("n1"), first.scope("n2"), "")
+
+
+def test_a_fork_accepts_no_signature_of_its_original(tmp_path: Path) -> None:
+    check = replica_at(tmp_path, FORK, FORK, RENAMED, MEMBER).replicator.store_check
+    assert [check.scope("n2"), check.scope("n3")] == [FORK.scope, MOVED.scope]
+    assert MEMBER.scope not in (check.scope("n4"), check.scope(ROOT))
 
 
 @pytest.mark.parametrize("peers", [(BLANK, BLANK), (BLANK, BLANK, OTHER)])
@@ -269,7 +369,8 @@ async def test_a_copied_directory_repeats_its_label_until_the_replica_stops(
     await asyncio.sleep(1.5 * REPEAT_S)
     await replica.replicator.stop()
     await asyncio.sleep(2 * REPEAT_S)
-    assert replica.node.told == [("n2", expected)] * 2
+    assert [(to, durable(it)) for to, it in replica.node.told] == [("n2", durable(expected))] * 2
+    assert replica.submitted(Abstain) == [Abstain(not expected.votes)]
 
 
 @in_virtual_time
@@ -296,7 +397,9 @@ async def test_a_voter_announces_the_new_id_of_its_store(
         replica.replicator._on_installed()
     else:
         replica.order()
-    assert replica.replicator.store_check.own == expected
+    assert replica.replicator.store_check.own == durable(expected)
+    await asyncio.sleep(0)
+    assert bool(replica.submitted(Rescoped)) == own.votes
     assert (("n2", RENAMED) in replica.node.told) == own.votes
     assert replica.node.transport.reconnect.called == (own == MEMBER)  # only members have clients
 
@@ -310,18 +413,6 @@ async def test_a_fork_announces_nothing_before_it_has_a_new_id(
     with mock.patch.object(replica.replicator.memory_limit, "should_announce", return_value=True):
         replica.order()
     assert bool(replica.submitted(Tick)) == (own == MEMBER)
-
-
-@in_virtual_time
-async def test_a_learner_catches_up_although_the_members_stay_ahead(tmp_path: Path) -> None:
-    replica = replica_at(tmp_path, LEARNER, MEMBER, MEMBER, MEMBER)
-    votes = Map(dict.fromkeys((1, 2), Vote(0, b"")))
-    replica.node.actor = replace(replica.node.actor, prepared=votes)
-    for prepared, expected in (2, LEARNER), (3, MEMBER):
-        for peer in PEERS:
-            replica.replicator.on_message(peer, replace(MEMBER, prepared=prepared))
-        replica.order()
-        assert replica.replicator.store_check.own == expected
 
 
 def test_the_last_founder_is_a_member_at_once(tmp_path: Path) -> None:

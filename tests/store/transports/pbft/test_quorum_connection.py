@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+from typing import Any
 from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
+from quorate.runtime.message_codec import MessageCodec
 from quorate.store.api.messages import Get, Ping, Pong
+from quorate.store.api.pbft.state_chunk_messages import Pieces
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.inspector import Inspector
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
@@ -120,5 +123,35 @@ def test_nothing_is_sent_until_a_quorum_has_named_one_store() -> None:
             assert "no response" not in connector.problem
             connector._link.abort()
             assert (await asyncio.wait_for(connecting, 1)).loss_notice is None
+
+    beside_cluster(work)
+
+
+@pytest.mark.parametrize("target", ["replica", "client"])
+@pytest.mark.parametrize(("count", "is_dropped"), [(3_000, False), (300_000, True)])
+def test_a_message_with_too_many_elements_is_not_decoded(
+    target: str, count: int, is_dropped: bool
+) -> None:
+    """The faulty n4 sends 300 KB in few large pieces, or in more than a new view has elements."""
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("k", "v")
+        node = cluster.servers["n4"].node
+        [name] = {"n2"} if target == "replica" else node.transport.linked - node.transport.peers
+        decoded = []
+        decode = MessageCodec.decode
+
+        def note_size(codec: MessageCodec, body: memoryview) -> Any:
+            decoded.append(len(body))
+            return decode(codec, body)
+
+        async def send() -> None:
+            node.tell(name, Pieces(1, (bytes(300_000 // count - 1),) * count))
+
+        with mock.patch.object(MessageCodec, "decode", note_size):
+            await world.host("n4").run(send)
+            await asyncio.sleep(1)
+        assert (max(decoded) < 300_000) == is_dropped
+        await client.put("k", "w")
 
     beside_cluster(work)

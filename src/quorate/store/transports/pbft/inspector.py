@@ -48,8 +48,8 @@ class Inspector:
             authenticator=authenticator,
             secure=auth.secure,
         )
-        needed = len(members.replicas) - members.faults_max
-        self._choice = self._transport.policy = StoreChoice(self._transport, needed, lambda: None)
+        self._choice = StoreChoice(self._transport, self.group, lambda: None)
+        self._transport.policy = self._choice
         auth.follow(self._transport, lambda: None)
 
     async def __aenter__(self) -> Self:
