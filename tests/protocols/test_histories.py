@@ -8,9 +8,10 @@ from typing import Any
 
 import pytest
 
-from campaigns.histories import paxos, pbft
+from campaigns.histories import paxos, pbft, pbft_disks
 from campaigns.mutation.injection import edited
 from quorate.protocols.byzantine.pbft import Replica as PbftReplica
+from quorate.protocols.byzantine.pbft import new_view, rejoining
 from quorate.protocols.byzantine.pbft.state import Snapshot
 from quorate.protocols.paxos.reconfigurable_paxos import Replica as PaxosReplica
 from quorate.protocols.paxos.reconfigurable_paxos.disk import PeerStart
@@ -41,6 +42,7 @@ SITUATIONS = {
         "views that start from a missing checkpoint",
         "state transfers",
     },
+    pbft_disks: {"results", "emptied disks", "copied disks", "disks that vote again"},
 }
 MISTAKES = {
     "a node without a vote takes over": (
@@ -109,11 +111,23 @@ MISTAKES = {
         "checkpoint == (self.view_start.seq, self.view_start.checkpoint)",
         "seq == self.view_start.seq",
     ),
+    "the view change of a lost disk counts": (
+        pbft_disks,
+        new_view.is_recent,
+        "not group.served or start <= body.stable + group.window",
+        "True",
+    ),
+    "a new disk votes as soon as it has caught up": (
+        pbft_disks,
+        rejoining.voting_checkpoint,
+        " + 2 * group.window",
+        " - group.interval",
+    ),
 }
 """Mistakes that no finite world catches: a scenario, a function, and an edit of its source."""
 
 
-@pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "pbft"])
+@pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "pbft", "pbft-disks"])
 @pytest.mark.parametrize(
     "numbers",
     [

@@ -10,9 +10,9 @@ import json
 import sys
 from collections import Counter, defaultdict
 
-from campaigns.histories import paxos, pbft
+from campaigns.histories import paxos, pbft, pbft_disks
 
-SCENARIOS = {"paxos": paxos.run, "pbft": pbft.run}
+SCENARIOS = {"paxos": paxos.run, "pbft": pbft.run, "pbft-disks": pbft_disks.run}
 
 
 def main() -> int:

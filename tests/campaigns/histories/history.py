@@ -75,6 +75,7 @@ class History(Links):
         reached: How often each situation has occurred.
         sent: All packets so far, by the type of their message.
         blockages: The latest blockages. With more at once, a cluster would hardly make progress.
+        is_resting: Whether the actions are suspended, so that the cluster can make progress.
         on_send: Takes each packet that a node sends, and normally passes it to `transmit`.
         on_arrival: Takes each packet that arrives, and normally passes it to `deliver`.
     """
@@ -88,6 +89,7 @@ class History(Links):
         self.replicas = [node for node in self.simulation.nodes if node.may_fail]
         self.reached = Counter[str]()
         self.sent: dict[type, list[Packet]] = defaultdict(list)
+        self.is_resting = False
         self.on_send: Callable[[Packet], None] = self.transmit
         self.on_arrival: Callable[[Packet], None] = self.deliver
         self.blockages = deque[Blockage](maxlen=2)
@@ -129,6 +131,8 @@ class History(Links):
         self.within(2 * period_ms, perform)
 
     def _act(self, node: SimNode) -> None:
+        if self.is_resting:
+            return
         (action,) = self.draw.choices(list(self._weights), list(self._weights.values()))
         action(node)
 

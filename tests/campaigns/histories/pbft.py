@@ -37,10 +37,10 @@ OPERATIONS = 1_000  # of each client, which is more than a history has time for
 
 def run(seed: int) -> Outcome:
     """Run the history of one seed."""
-    return Cluster(random.Random(seed)).run()
+    return Cluster(random.Random(seed)).run(STEPS)
 
 
-def _draw_world(draw: random.Random) -> World:
+def _draw_world(draw: random.Random, served_share: float) -> World:
     """Draw a configuration, and keep the invariants of its world that are cheap to check."""
     settings: dict[str, Any] = {
         "nodes": draw.choice((4, 4, 4, 4, 5)),
@@ -50,7 +50,7 @@ def _draw_world(draw: random.Random) -> World:
         "reads": draw.random() < 0.6,
         "interval": draw.choice((1, 2, 2, 4)),
     }
-    if draw.random() < 0.7:
+    if draw.random() < served_share:
         world = pbft.shipped(**settings, max_skew_ms=250, max_delay_ms=150)
     else:
         world = pbft.world(**settings, window=2 * settings["interval"])
@@ -65,8 +65,8 @@ def _draw_world(draw: random.Random) -> World:
 class Cluster:
     """The replicas and the clients of one history."""
 
-    def __init__(self, draw: random.Random) -> None:
-        self._history = History(_draw_world(draw), draw)
+    def __init__(self, draw: random.Random, served_share: float = 0.7) -> None:
+        self._history = History(_draw_world(draw, served_share), draw)
         faulty: Any = draw.choice(self._history.replicas[:3])  # soon has its turn as the primary
         self._adversary = Adversary(self._history, faulty.actor.group, faulty.me)
         self._ledger = Ledger(faulty.actor.group, faulty.me, self._history.reached)
@@ -77,8 +77,8 @@ class Cluster:
         self._highest_result = 0  # that any client has accepted
         self._floors: dict[NodeId, int] = {}  # that result when each client began its operation
 
-    def run(self) -> Outcome:
-        """Run the history."""
+    def run(self, steps: int) -> Outcome:
+        """Run the history for some steps."""
         history = self._history
         history.repeat(history.draw.choice((10, 30, 100)), self._adversary.lie)
         weights: dict[Action, float] = {
@@ -92,7 +92,7 @@ class Cluster:
             self._adversary.lie: 6,
             self._adversary.replay: 1,
         }
-        return history.run(weights, history.draw.choice((30, 80, 200)), STEPS)
+        return history.run(weights, history.draw.choice((30, 80, 200)), steps)
 
     def _step_replica(self, before: Replica, event: Any) -> tuple[Replica, tuple[Effect, ...]]:
         message = getattr(core(event), "msg", None)

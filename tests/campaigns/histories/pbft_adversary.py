@@ -69,6 +69,8 @@ class Adversary:
     def on_send(self, packet: Packet) -> None:
         """Transmit a packet. If it is from the faulty replica, perhaps lie instead."""
         message = packet.message
+        if self._history.is_resting:
+            return self._history.transmit(packet)
         if packet.src != self.me and type(message) in self._echoed and self._history.chance(0.4):
             self._send([packet.to], [message])  # lends a second vote to any minority
         if packet.src != self.me or not self._history.chance(
@@ -86,6 +88,8 @@ class Adversary:
     def lie(self, node: Any) -> None:
         """Tell a replica any lie. As its primary, prefer the lies that only a primary can tell."""
         victim = node.actor
+        if self._history.is_resting:
+            return
         if self._group.primary(victim.view) != self.me or self._history.chance(0.3):
             self._tell(node, self._draw.choices(list(self._lies.values()), self._lie_weights)[0])
         elif victim.leaving or self._history.chance(0.2):
@@ -283,7 +287,8 @@ class Adversary:
         results = (FALSE_RESULT,) * len(victim.host.running or ())
         reply = m.Answered("c1", m.ReadReply(0, FALSE_RESULT))
         rekeyed = m.Rekeyed(self._draw.choice(self._group.nodes))
-        return [m.Executed(request_id, results), m.Restored(request_id), reply, m.Tick(), rekeyed]
+        responses = [m.Executed(request_id, results), m.Restored(request_id), reply]
+        return [*responses, m.Tick(), rekeyed, m.Rescoped(), m.Abstain(not victim.abstains)]
 
 
 def _acknowledgement(change: m.ViewChange) -> m.ViewChangeAck:

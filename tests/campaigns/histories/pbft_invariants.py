@@ -47,6 +47,31 @@ class Ledger:
         committed = [seq for seq in self._commits[replica] if seq in self._chosen]
         self._read_floors.setdefault((replica, client, read.timestamp), max(committed, default=0))
 
+    def forget_disk(self, name: NodeId) -> None:
+        """Expect nothing more of a replica's log. All that it has sent still counts."""
+        self._views[name] = 0
+        self._prepares[name].clear()
+        self._commits[name].clear()
+        for replica, view in list(self._starts):
+            if replica == name != self._group.primary(view):
+                del self._starts[replica, view]
+
+    def note_abstainer(self, name: NodeId, message: Message) -> None:
+        """Note a message of a replica that abstains, whose log need not be complete."""
+        if isinstance(message, m.Checkpoint):
+            self._holders[message.seq, message.digest].add(name)
+        elif isinstance(message, m.ViewChange):
+            body = message.sealed.content
+            self.view_changes[body.view].setdefault(name, body)
+
+    def admit_disk(self, replica: Replica) -> None:
+        """Count the votes that a replica has logged while it abstained, as it does from now on."""
+        for seq, votes in replica.pre_prepared.sorted():
+            for vote in votes:
+                self._check_vote(replica.me, seq, vote)
+        for seq, vote in replica.prepared.sorted():
+            self._check_commit(replica.me, seq, vote)
+
     def check_output(self, output: Output) -> None:
         """Check an output of a correct replica."""
         if isinstance(output, Committed | Learned):
@@ -94,7 +119,7 @@ class Ledger:
             require(self._chosen.setdefault(seq, vote).digest == vote.digest, "replica agreement")
 
     def _check_view_change(self, name: NodeId, body: m.ViewChangeBody) -> None:
-        self.view_changes[body.view][name] = body
+        self.view_changes[body.view].setdefault(name, body)  # the oldest is the most dangerous
         prepared = {each for each in self._commits[name].items() if each[0] > body.stable}
         require(prepared == {*body.prepared}, "a view change reports every prepared batch")
         reported = {(seq, vote.digest) for seq, vote in body.pre_prepared}
@@ -106,7 +131,7 @@ class Ledger:
         require(after.view >= self._views[after.me], "the view never decreases")
         self._views[after.me] = after.view
         if after.state is not before.state:
-            self._check_state(after.state)
+            self.check_state(after.state)
         if after.stable_seq != before.stable_seq:
             holders = self._holders[checkpoint_id(after.checkpoints[after.stable_seq])]
             require(len(holders) >= self._quorum, "a quorum has a stable checkpoint")
@@ -118,7 +143,8 @@ class Ledger:
         if after.batches is not before.batches:
             self._check_batches(before, after)
 
-    def _check_state(self, state: Snapshot) -> None:
+    def check_state(self, state: Snapshot) -> None:
+        """Check the state that a correct replica has reached."""
         require(not state.seq or state.seq in self._chosen, "agreement on states")
         require(self._states.setdefault(state.seq, state) == state, "agreement on states")
 
