@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import islice
 
-from quorate._util.escaping import escaped
 from quorate.errors import UsageError
 from quorate.recipes.keys.names import name_in
 from quorate.recipes.state_machines.inspection import CHECKED_LOG_BYTES_MAX, summary_of
@@ -25,8 +24,7 @@ OBJECT_COST_KEYS = 5
 PARTS_MAX = 50_000
 """How many keys of an object's snapshots are read. That is enough for 12 GiB."""
 NAMES_MAX = 20
-"""How many objects are named for each condition, because each name is a series in Prometheus."""
-NAME_CHARACTERS_MAX = 200
+"""How many objects are remembered for each condition."""
 
 
 class ObjectScan:
@@ -40,11 +38,7 @@ class ObjectScan:
 
     def problems(self) -> dict[str, list[str]]:
         """Return the names of the objects for which each condition held at their latest check."""
-        # The format of metrics escapes only line feeds, and alerts pass names on to terminals.
-        return {
-            condition: sorted({escaped(name_in(key))[:NAME_CHARACTERS_MAX] for key in keys})
-            for condition, keys in self._found.items()
-        }
+        return {condition: list(map(name_in, keys)) for condition, keys in self._found.items()}
 
     def step(self, keyspace: Keyspace, used_bytes: int, quota_bytes: int) -> None:
         """Check the next objects. After the last object, the next step begins with the first."""
