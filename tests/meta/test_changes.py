@@ -32,7 +32,7 @@ def test_each_source_file_selects_tests_that_import_it() -> None:
             None,
             "store/transports/postgres/test_table.py",
         ),
-        (PACKAGE / "contrib/django/locks.py", None, "contrib/django/test_django_locks.py"),
+        (PACKAGE / "contrib/django/admin.py", None, "contrib/django/test_django_admin.py"),
         (TESTS / "support/store/results.py", None, "store/state/test_sessions.py"),
         (TESTS / "kernel/test_trace.py", "kernel/test_trace.py", None),
         (ROOT / "deploy/compose.yaml", None, "deploy/test_validators.py"),

@@ -379,23 +379,6 @@ def test_a_lock_needs_no_django(client: Client, monkeypatch: pytest.MonkeyPatch)
     assert not lock.locked()
 
 
-def test_only_the_first_release_inside_a_django_transaction_is_logged(
-    client: Client, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
-) -> None:
-    django = mock.Mock()
-    for module in ("django.conf", "django.db", "django.db.backends.base.base"):
-        monkeypatch.setitem(sys.modules, module, django)
-    monkeypatch.setattr(Lock, "_scope", lock_module._BlockScope())
-
-    for name in ("unconfigured", "outside", "inside", "again"):
-        django.settings.configured = name != "unconfigured"
-        blocks = [] if name == "outside" else [mock.Mock(_from_testcase=False)]
-        django.connections.all.return_value = [mock.Mock(atomic_blocks=blocks)]
-        with client.lock(name):
-            pass
-    assert ["'inside'" in line for line in caplog.messages if "INSTALLED_APPS" in line] == [True]
-
-
 def test_an_unmatched_exit_does_not_end_the_statement_of_another_thread(client: Client) -> None:
     lock = client.lock("unmatched")
     with ThreadPoolExecutor(1) as pool, lock:

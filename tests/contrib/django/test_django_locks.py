@@ -7,7 +7,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.contrib.django import locks
+from quorate.client.blocking import django_locks as locks
 from quorate.recipes.locks.lock_ownership import Hold
 from support.contrib.django_project import manage, write_project
 from support.servers.server import HOST, Database
@@ -251,21 +251,37 @@ def test_an_interrupted_release_does_not_keep_the_other_locks_of_a_transaction()
 
 
 WITHOUT_APP = """
+import sys
 import quorate
 from django.db import transaction
 
 with quorate.Client("./store", timeout=60) as client:
-    with client.lock("outside"), transaction.atomic():
-        pass
-    for name in "inside", "again":
-        with transaction.atomic(), client.lock(name):
+    lock = client.lock("counter")
+    outer = transaction.atomic()
+    outer._from_testcase = True  # as `TestCase` marks its block, which never commits
+    if "test" in sys.argv[-1]:
+        outer.__enter__()
+    for fails in False, True:
+        try:
+            with transaction.atomic():
+                for _ in range(2):
+                    with lock:
+                        pass
+                assert lock.locked()
+                if fails:
+                    raise KeyError
+        except KeyError:
             pass
+        assert not lock.locked()
+assert "quorate.contrib.django" not in sys.modules
+print("done")
 """
 
 
 @pytest.mark.slow
-def test_without_the_app_an_early_release_is_logged_once(tmp_path: Path) -> None:
+@pytest.mark.parametrize("where", ["view", "test"])
+def test_without_the_app_a_lock_also_lasts_until_the_commit(tmp_path: Path, where: str) -> None:
+    """The first lock of the process is taken inside a transaction that has already begun. The
+    second block would wait for its own commit if it could not take the lock over."""
     write_project(tmp_path, "INSTALLED_APPS = ['shop']", script=WITHOUT_APP)
-    output = manage(tmp_path, "shell", "-c", "import shop.script")
-    (warning,) = [line for line in output.splitlines() if "INSTALLED_APPS" in line]
-    assert "'inside'" in warning
+    assert "done" in manage(tmp_path, "shell", "-c", f"import shop.script  # {where}")

@@ -2,8 +2,8 @@
 
 The app provides `client` and `coordinator`, and imports the `jobs` module of each installed app. It
 adds a migration for Quorate's tables, pages in Django's admin, and the commands `manage.py
-quorate_worker` and `manage.py quorate`. The module `locks` holds a lock until the end of a
-transaction. The app also gives each test of `manage.py test` an empty store.
+quorate_worker` and `manage.py quorate`. The app also gives each test of `manage.py test` an empty
+store.
 """
 
 from __future__ import annotations

@@ -1,0 +1,26 @@
+"""Reads the state of a database connection from its driver, without sending anything."""
+
+from __future__ import annotations
+
+from typing import Any
+
+MYSQL_IN_TRANSACTION = 1
+"""The flag in PyMySQL's `server_status` that is set while a transaction is open."""
+
+
+def has_open_transaction(connection: Any) -> bool | None:
+    """Return whether a transaction is open on a connection of a driver or of Django.
+
+    Returns None if the driver is unknown.
+    """
+    if hasattr(connection, "in_transaction"):  # sqlite3, aiosqlite
+        return bool(connection.in_transaction)
+    if hasattr(connection, "is_in_transaction"):  # asyncpg
+        return bool(connection.is_in_transaction())
+    if hasattr(getattr(connection, "info", None), "transaction_status"):  # psycopg; 0 means idle
+        return bool(connection.info.transaction_status)
+    if hasattr(connection, "server_status"):  # PyMySQL, aiomysql
+        return bool(connection.server_status & MYSQL_IN_TRANSACTION)
+    if hasattr(connection, "get_autocommit"):  # Django, mysqlclient
+        return not connection.get_autocommit()
+    return None
