@@ -110,9 +110,11 @@ def check_rules(tmp_path: Path, tests: list[dict[str, Any]]) -> None:
 
 @pytest.mark.external
 @pytest.mark.parametrize("condition", [it.name for it in OBJECT_CONDITIONS])
-def test_the_doctor_the_metrics_and_an_alert_name_an_object(
+def test_an_object_raises_an_alert_and_only_the_doctor_names_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, condition: str
 ) -> None:
+    """One of two objects has the problem. The metrics need no token, so they only count it."""
+
     async def scrape() -> dict[str, float]:
         async with (
             monitored_replica(tmp_path / "c") as replica,
@@ -134,11 +136,13 @@ def test_the_doctor_the_metrics_and_an_alert_name_an_object(
 
     metrics = asyncio.run(scrape())
     assert metrics[f'quorate_condition{{condition="{condition}"}}'] == 1
-    (series,) = [key for key in metrics if "savings" in key or "healthy" in key]
+    assert not [key for key in metrics if "savings" in key or "healthy" in key]
+    series = f'quorate_object_condition{{condition="{condition}"}}'
+    assert metrics[series] == 1
     firing = {
-        "expr": 'count by (object) (ALERTS{alertstate="firing"})',
+        "expr": 'count(ALERTS{alertstate="firing"})',
         "eval_time": "10m",
-        "exp_samples": [{"labels": '{object="savings"}', "value": 1}],
+        "exp_samples": [{"labels": "{}", "value": 1}],
     }
     inputs = [{"series": series, "values": "1x10"}]
     check_rules(
@@ -268,17 +272,3 @@ def test_a_snapshot_in_the_reserve_of_a_full_store_is_no_lack_of_memory(tmp_path
                 assert ("low_memory" in [finding.code for finding in findings]) == is_low
 
     asyncio.run(body())
-
-
-def test_the_metrics_escape_control_characters_in_the_name_of_an_object(tmp_path: Path) -> None:
-    async def scrape() -> dict[str, float]:
-        async with (
-            monitored_replica(tmp_path) as replica,
-            AsyncClient(replica.connection_string, timeout=60) as client,
-        ):
-            await client.put("quorate/objects/odd%1B%0D%00%C2%9B/log/manifest", "damaged")
-            return await replica.metrics()
-
-    (series,) = [key for key in asyncio.run(scrape()) if 'object="odd' in key]
-    assert series.isprintable()
-    assert "x1b" in series
