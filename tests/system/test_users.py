@@ -21,6 +21,7 @@ from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.messages import RevokeToken
 from quorate.store.config.files import Auth, Members, Replica
 from support.meta.source import ROOT
+from support.recipes.bank import Bank
 from support.simulator import World, simulate
 from support.store.audit_events import AuditEvents
 from support.system.bootstrap import serve_on
@@ -74,6 +75,16 @@ async def test_rejections_come_at_once_and_leave_the_client_usable(world: World)
             assert list(map(type, results)) == [int, PermissionDenied, int]
         assert world.now < began + 3
         assert [item.key for item in await root.range()] == [b"shop/a", b"shop/b"]
+
+
+@simulate(seeds=1)
+async def test_a_fence_needs_only_the_permission_for_its_lock(world: World) -> None:
+    """The second call changes nothing, so it reads the holder's key instead of comparing it."""
+    async with start_secured(world) as root, connect((await add_user(root, "shop")).secret) as shop:
+        bank = shop.replicated("shop/bank", Bank)
+        async with shop.lock("shop/lock") as lock, lock.fenced():
+            await shop.put("shop/key", "v")
+            assert [await bank.call(Bank.deposit, "ada", amount) for amount in (5, 0)] == [5, 5]
 
 
 @simulate(seeds=1)

@@ -337,6 +337,25 @@ async def test_resolve_tells_whether_a_write_in_doubt_has_passed_its_fence(site:
     assert (outcomes[0].previous[0].value, outcomes[1]) == (b"old", None)
 
 
+@on_site
+async def test_a_job_whose_write_is_rejected_starts_again_with_a_new_token(site: Site) -> None:
+    client, tokens = site.client, []
+
+    @client.singleton("job")
+    async def job(run: quorate.SingletonRun) -> None:
+        tokens.append(run.token)
+        if len(tokens) == 1:
+            await client.break_lock("job")
+        with run.fenced():
+            await client.update("tokens", lambda old: [*old, run.token], [])
+        await asyncio.Future()
+
+    async with client.lifespan():
+        await asyncio.sleep(30)
+    assert len(tokens) == 2
+    assert (await client.get("tokens")).value == b"[%d]" % tokens[1]
+
+
 # The blocking client.
 
 

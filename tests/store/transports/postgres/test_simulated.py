@@ -17,6 +17,7 @@ from quorate import (
     Compacted,
     HealthReason,
     IncompatibleVersion,
+    LockLost,
     PermissionDenied,
     Unauthenticated,
     Unavailable,
@@ -30,6 +31,7 @@ from quorate.store.transports.postgres.follower import IDLE_S
 from quorate.store.transports.postgres.link import DatabaseLink
 from quorate.store.transports.postgres.table import Append
 from quorate.store.transports.postgres.url import PostgresUrl
+from support.recipes.bank import Bank
 from support.simulator import World, run_seed, simulate
 from support.store.transports.postgres import model
 from support.store.transports.postgres.model import ModelServer, Tables
@@ -68,6 +70,33 @@ async def test_a_restart_and_a_failover_without_loss_cost_no_lock(world: World) 
         await a(lock.release)
         async with asyncio.timeout(0.1):  # within the grace period
             assert (await waiting)[1] > token
+
+
+@pytest.mark.parametrize("is_call", [False, True], ids=["put", "call"])
+@simulate(seeds=1)
+async def test_a_failover_ends_a_fenced_hold_and_a_restart_does_not(
+    world: World, is_call: bool
+) -> None:
+    """A standby may have the key of a holder whose release it has missed, so a key proves nothing
+    after a failover."""
+
+    async def write() -> None:
+        with lock.fenced():
+            await (bank.call(Bank.deposit, "ada", 1) if is_call else a.client.put("key", "1"))
+
+    with database(world) as server:
+        (a,) = await started(world, "a")
+        bank = a.client.replicated("bank", Bank)
+        lock, _ = await a.acquire(60)
+        fail_over(world, server, server.tables)
+        await asyncio.sleep(GRACE_S / 2)
+        await a(write)
+        fail_over(world, server, server.tables.backup())
+        await asyncio.sleep(GRACE_S / 2)
+        assert await a.holds(lock)
+        with pytest.raises(LockLost):
+            await a(write)
+        assert not await a.holds(lock)
 
 
 @simulate(seeds=1)
