@@ -13,3 +13,15 @@ export function call(request) {
   worker.postMessage(request);
   return Promise.race([answer, failure]);
 }
+
+// The page is not one of the site's own, so it adds a link to the site, and follows its theme.
+const site = new URL("../", import.meta.url);
+const brand = document.querySelector(".brand");
+const link = Object.assign(document.createElement("a"), { href: `${site}index.html`, textContent: "Documentation" });
+brand.after(link);
+try {
+  const scheme = JSON.parse(localStorage.getItem(`${site.pathname}.__palette`))?.color.scheme;
+  if (scheme) document.documentElement.style.colorScheme = scheme === "slate" ? "dark" : "light";
+} catch {
+  // The browser blocks the storage, so the page follows the system's theme.
+}

@@ -116,11 +116,19 @@ def test_a_trace_can_be_read_back_with_any_messages(
     assert read_trace(path, messages) == trace
 
 
-def test_a_truncated_recording_can_be_read(tmp_path: Path) -> None:
+def test_only_the_recording_of_a_node_may_be_truncated(tmp_path: Path) -> None:
+    """A node may crash within a line. A simulator's trace may only lack its final line break."""
     path, trace = tmp_path / "trace", sample()
-    Trace(trace.header, trace.records).write(path)
+    Trace(Header(protocol="paxos", executor="runtime"), trace.records).write(path)
     path.write_bytes(path.read_bytes()[:-9])
     assert read_trace(path, (Vote, Other)).records == trace.records[:-1]
+
+    trace.write(path)
+    path.write_bytes(path.read_bytes()[:-1])
+    assert read_trace(path, (Vote, Other)) == trace
+    path.write_bytes(path.read_bytes()[:-9])
+    with pytest.raises(UsageError, match=f"line {len(trace.records) + 2}"):
+        read_trace(path, (Vote, Other))
 
 
 def test_the_hash_covers_time_node_event_and_effects_but_not_the_text() -> None:

@@ -125,8 +125,12 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
 
     # Python in the browser has only a few packages, so a new import can break the playground.
+    page.get_by_title("Switch to dark mode").click()
     page.goto("playground/index.html")
     assert not Player(page).red()
+    expect(page.locator("html")).to_have_css("color-scheme", "dark")
+    page.get_by_role("link", name="Documentation").click()
+    expect(page).to_have_url(re.compile(r"(?<!playground)/index.html$"))
 
 
 @pytest.mark.nightly

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from quorate.kernel import Header, Trace
-from quorate.protocols import names
+from quorate.protocols import chapters, names, worlds_of
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutants
 from quorate.workbench.playground import violation_search
@@ -326,3 +326,21 @@ def test_a_message_that_a_recorded_run_has_lost_is_not_in_flight() -> None:
 
 def test_a_link_may_abbreviate_the_protocol() -> None:
     assert Game("protocol=2pc").state == Game("protocol=two_phase_commit").state
+
+
+def test_a_python_error_is_explained_by_a_count_that_is_too_low() -> None:
+    """The duel divides by the number of acceptors, and does not check it first."""
+    game = Game("protocol=paxos&world=duel")
+    game.send(run={"header": game.state["run"]["header"] | {"settings": {"acceptors": "0"}}})
+    assert "acceptors=0" in game.state["error"]
+
+
+def test_only_traitors_beyond_the_limit_are_too_many() -> None:
+    """Each world is within its limit, even with faulty clients. Three generals need signatures."""
+    for name, chapter in chapters().items():
+        for world in worlds_of(name) if chapter == "byzantine" else ():
+            assert Game(f"protocol={name}&world={world}").state["too_many_traitors"] == "", world
+    for name, is_too_many in (("byzantine_generals", True), ("signed_generals", False)):
+        game = Game(f"protocol={name}&world=three")
+        game.make(game.state["in_flight"][0]["lies"][0]["move"])
+        assert bool(game.state["too_many_traitors"]) == is_too_many

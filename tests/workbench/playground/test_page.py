@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import expect
 
 from quorate.kernel import Header
 from quorate.protocols import names
@@ -15,19 +15,6 @@ from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def player(browser: Browser, server: PlaygroundServer) -> Iterator[Player]:
-    """Any error in the browser fails the test."""
-    complaints: list[str] = []
-    page = browser.new_page(viewport={"width": 1440, "height": 900}, reduced_motion="reduce")
-    page.on("console", lambda message: complaints.append(message.text))
-    page.on("pageerror", lambda error: complaints.append(str(error)))
-    page.goto(server.url)
-    yield Player(page)
-    page.close()
-    assert complaints == []
 
 
 @pytest.mark.nightly(except_for=["block_two_phase_commit"])

@@ -24,6 +24,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.reliable_broadcast import (
     Broadcast,
     Delivered,
@@ -159,6 +160,7 @@ def lies(
 def world(nodes: int = 4, faults: int = 1, traitors: str = "p1") -> World:
     """Nodes p1…, of which p1 broadcasts "a". `traitors`: their names, separated by commas;
     `faults`: the number of traitors to tolerate."""
+    require_at_least(1, nodes=nodes)
     names = tuple(f"p{i}" for i in range(1, nodes + 1))
     sender, *rest = names
     quorum = Byzantine(names, faults)

@@ -28,6 +28,7 @@ from quorate.kernel import (
     placed,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.commit import Began, Decided, Outcome
 from quorate.protocols import Protocol
 from quorate.protocols.commit import gray_lamport_commit
@@ -257,6 +258,7 @@ def world(
     node. `faster`: acceptors send their votes to the participants. `rounds`: the maximum; 0:
     unlimited. `spontaneous`: all participants prepare without a request, not only rm1.
     """
+    require_at_least(1, leaders=leaders)
     rms = tuple(f"rm{i}" for i in range(1, participants + 1))
     acceptors = tuple(f"a{i}" for i in range(1, 2 * faults + 2))
     leads = tuple(f"l{i}" for i in range(1, leaders + 1))

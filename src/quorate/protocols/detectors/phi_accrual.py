@@ -124,6 +124,7 @@ def world(
     `deviation_ms`: their minimum deviation; `first_ms`: their initial estimate; `beats`: the
     maximum; 0: unlimited.
     """
+    require_at_least(1, nodes=nodes)
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     initial = Node(
         names[0],

@@ -24,6 +24,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.lease import Ledger, Used, exclusion, held, lease_ms
 from quorate.properties.linearizable import (
     Called,
@@ -212,6 +213,7 @@ def world(
 
     `calls`: operations of each client; `drift_ppm`: the maximum clock drift.
     """
+    require_at_least(1, nodes=nodes)
     quorum = Majority(tuple(f"n{i}" for i in range(1, nodes + 1)))
     replicas = [
         Replica(node, Flexible(quorum, quorum), term_ms=term_ms, drift_ppm=drift_ppm)

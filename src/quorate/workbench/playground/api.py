@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 import inspect
+import re
 from collections.abc import Sequence
 
 import msgspec
@@ -11,18 +12,20 @@ from msgspec.structs import replace
 
 from quorate import protocols
 from quorate._util.type_preparation import prepared
-from quorate.errors import QuorateError, UsageError
+from quorate.errors import ProtocolBug, QuorateError, UsageError
 from quorate.kernel import Header
 from quorate.kernel.parameters import typed
 from quorate.kernel.values import encode_hook
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.mutants import find_mutants, world_maker
 from quorate.workbench.playground.autoplay import is_repetition, next_move, play_frame
+from quorate.workbench.playground.causes import silent_traitors, too_many_traitors
 from quorate.workbench.playground.links import EXECUTOR, Playthrough, fragment_of, run_in
 from quorate.workbench.playground.moves import Lie, Move, StartNode
 from quorate.workbench.playground.page_state import Data, page_state
-from quorate.workbench.playground.session import Session
-from quorate.workbench.playground.violation_search import find_violation
+from quorate.workbench.playground.protocol_file import ProtocolFile
+from quorate.workbench.playground.session import ImpossibleMove, Session
+from quorate.workbench.playground.violation_search import find_violation, search_obstacle
 from quorate.workbench.trace_world import world_of
 
 FIRST_RUN = Playthrough(Header(protocol="paxos", executor=EXECUTOR))
@@ -30,6 +33,10 @@ NODES_MAX = 24
 COUNT_MAX = 100
 """The largest count, such as of nodes or requests, that a built-in protocol's setting may have."""
 UNITS = ("_ms", "_ppm")
+BEYOND_THE_MODEL = (
+    "This protocol has no rule for what would happen next, because its model excludes a lie or "
+    "another fault of this run. Drop the message in question, or go back to before the fault."
+)
 
 
 class Action(enum.Enum):
@@ -66,6 +73,7 @@ class Playground:
         own = protocols.full_name(first.header.protocol)
         self._menu = protocols.families() | ({"Your file": [own]} if own.endswith(".py") else {})
         self._protocols = [name for family in self._menu.values() for name in family]
+        self._file = ProtocolFile(own) if own.endswith(".py") else None
         self._latest: tuple[object, Session] | None = None
 
     def call(self, request: str | bytes) -> str:
@@ -87,7 +95,31 @@ class Playground:
         header = replace(run.header, protocol=protocols.full_name(run.header.protocol))
         run = replace(run, header=header)
         self._admit(run.header)
+        if self._file is not None and header.protocol.endswith(".py"):
+            self._file.refresh()
+            return self._respond_for_file(request.action, run)
+        try:
+            return self._perform(request.action, run)
+        except UsageError:
+            raise
+        except Exception as error:
+            has_lied = any(isinstance(move, Lie) for move in run.moves or ())
+            if excuse := _excuse(header, has_lied):
+                raise UsageError(excuse) from error
+            raise
 
+    def _respond_for_file(self, action: Action, run: Playthrough) -> Data:
+        """Perform an action on as much of a run as the file's present code can reproduce."""
+        try:
+            return self._perform(action, run)
+        except ImpossibleMove as error:
+            if run.moves is None or error.index >= len(run.moves):
+                raise
+            shortened = Playthrough(run.header, run.moves[: error.index])
+            notice = f"With the file's present code, {error}. The run now ends before that move."
+            return self._perform(Action.SHOW, shortened) | {"notice": notice}
+
+    def _perform(self, action: Action, run: Playthrough) -> Data:
         moves = run.moves
         if moves is None:
             moves = tuple(StartNode(process.me) for process in world_of(run.header).processes)
@@ -97,31 +129,40 @@ class Playground:
         self._latest = None  # an action that fails leaves the session unusable
 
         notice = None
-        if request.action in (Action.ADVANCE, Action.PLAY):
-            if request.action is Action.PLAY:
+        if action in (Action.ADVANCE, Action.PLAY):
+            if action is Action.PLAY:
                 play_frame(session)
             elif move := next_move(session):
                 session.make(move)
             if len(session.moves) == at:
                 notice = "Nothing more happens by itself."
-        elif request.action is Action.SEARCH:
+        elif action is Action.SEARCH:
             result = find_violation(session)
             notice = result.text
             if not result.found:  # take back the repairs that the search began with
                 session = self._session(run.header, moves[:at])
                 latest = self._latest
+        # A failed `ctx.require` names an invariant, so it is shown as a violation.
+        if any(not isinstance(error, ProtocolBug) for error in session.errors):
+            faults = session.forged if run.header.mutant else session.broken_assumptions
+            if excuse := _excuse(run.header, bool(faults)):
+                raise UsageError(excuse)
         self._latest = latest
 
         if len(session.moves) > at:
             run = Playthrough(run.header, tuple(session.moves), len(session.moves))
         else:
             run = Playthrough(run.header, moves, at, run.title)
+        setup = self._setup(run.header)
         return {
             "run": run,
             "fragment": fragment_of(run),
             "notice": notice,
-            "is_repetition": request.action is Action.PLAY and is_repetition(session, at),
-            "setup": self._setup(run.header),
+            "is_repetition": action is Action.PLAY and is_repetition(session, at),
+            "setup": setup,
+            "search_obstacle": search_obstacle(session),
+            "silent_traitors": silent_traitors(session),
+            "too_many_traitors": too_many_traitors(session, run.header.protocol, setup["settings"]),
             **page_state(session, run.header),
         }
 
@@ -156,7 +197,7 @@ class Playground:
         """
         # A node that lies is a traitor from the start, so that its earlier outputs do not count.
         liars = {move.node for move in moves if isinstance(move, Lie)}
-        key = (header, liars)
+        key = (header, liars, self._file and self._file.version)
         latest = self._latest
         self._latest = None
         if latest and latest[0] == key and latest[1].moves == list(moves[: len(latest[1].moves)]):
@@ -189,12 +230,27 @@ class Playground:
             "title": name,
             "summary": " ".join((inspect.getdoc(maker) or "").split()),
             "model": None,
+            "version": self._file.version if self._file else 0,
             "mistake": mutants.get(header.mutant or ""),
         }
         if not name.endswith(".py"):
             protocol = protocols.find(name)
             setup |= {"title": protocol.title, "summary": protocol.summary, "model": protocol.model}
         return setup
+
+
+def _excuse(header: Header, is_beyond_model: bool) -> str:
+    """Return a plain message for a Python error that is no bug of the protocol, or else "".
+
+    The catalogue's code may fail on faults that its model rules out, and on a count of zero. The
+    author of a file needs to see the error itself.
+    """
+    if header.protocol.endswith(".py"):
+        return ""
+    if is_beyond_model:
+        return BEYOND_THE_MODEL
+    low = [f"{key}={it}" for key, it in header.settings.items() if re.fullmatch(r"0|-\d+", str(it))]
+    return f"This world cannot run with {' and '.join(low)}; choose a larger value." if low else ""
 
 
 def _as_typed(value: object) -> str:

@@ -7,16 +7,20 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
+from msgspec.structs import replace
+
+from quorate import protocols
 from quorate._util import local_page, terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate.errors import UsageError
-from quorate.kernel import Header
+from quorate.kernel import Header, Kind
 from quorate.workbench import display
 from quorate.workbench.playground.api import Playground, Request
 from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.server import PlaygroundServer
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import open_trace
+from quorate.workbench.traces.reader import read_header
 
 PORT = 7300
 """The default port. It is fixed, so that links to runs stay valid after a restart."""
@@ -62,7 +66,7 @@ def play_command(
 
     The page is served on the loopback interface until you press Ctrl-C.
     """
-    is_trace = protocol is not None and protocol.endswith(".json")
+    is_trace = protocol is not None and _names_trace(protocol)
     if claim and protocol:
         raise UsageError("--claim cannot be combined with PROTOCOL")
     if (claim or is_trace) and (world or settings or mutant):
@@ -74,8 +78,7 @@ def play_command(
     if claim:
         run = _run_of_claim(claim)
     elif is_trace:
-        _, trace = open_trace(Path(str(protocol)), imports)
-        run = run_of(trace)
+        run = _run_of_trace(Path(str(protocol)), imports)
     else:
         header = Header(
             protocol=protocol or "paxos",
@@ -99,6 +102,32 @@ def play_command(
             local_page.open_in_browser(server.url)
         server.serve_forever()
     return 0
+
+
+def _names_trace(argument: str) -> bool:
+    path = Path(argument)
+    if path.suffix:
+        return path.suffix != ".py"
+    return path.is_file() and protocols.full_name(argument) not in protocols.names()
+
+
+def _run_of_trace(path: Path, imports: list[str]) -> Playthrough:
+    if read_header(path).executor == "runtime":
+        raise UsageError(f"{path} is the recording of a single node; open it with `quorate replay`")
+    world, trace = open_trace(path, imports)
+    run = run_of(trace)
+    # A file that ends after a complete line is valid, but then lacks the violation that it names.
+    name = trace.header.violated
+    if any(prop.name == name and prop.kind is Kind.ALWAYS for prop in world.properties):
+        shown = Playground(run).respond(Request())["explanations"]
+        if name not in (explanation["name"] for explanation in shown):
+            problem = f"the run in {path} does not violate “{name}”, as its header says"
+            if not trace.header.protocol.endswith(".py"):
+                raise UsageError(f"{problem}; the file is cut off, or is from another version")
+            return replace(
+                run, title=f"Either the code has changed, or the file is cut off: {problem}."
+            )
+    return run
 
 
 def _run_of_claim(claim: str) -> Playthrough:

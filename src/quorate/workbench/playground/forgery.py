@@ -28,6 +28,10 @@ class Liar(Strategy, gc=False):
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         return effects
 
+    def honest_effects(self, event: Event) -> tuple[Effect, ...]:
+        """Return the effects of a step with its outputs, which `step` hides from the properties."""
+        return super(Strategy, self).step(event)[1]
+
 
 class Forger:
     """Forges a message by changing one of its values, in every place where that value occurs.

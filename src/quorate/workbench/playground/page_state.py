@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import Actor, Crash, Emit, Header, Map, Note
+from msgspec.structs import asdict
+
+from quorate.kernel import Actor, Crash, Emit, Header, Kind, Map, Note
 from quorate.kernel.actor import plan_of
 from quorate.kernel.formatting import brief
 from quorate.kernel.process import roles_of, unwrapped
 from quorate.workbench.adversary.arbitrary_sender import Traitor
 from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
 from quorate.workbench.explanation import explain
+from quorate.workbench.playground.causes import kind_of, waiting_facts
 from quorate.workbench.playground.moves import (
     CrashNode,
     Cut,
@@ -31,7 +34,7 @@ from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.verdicts import Status, Verdict, verdicts
 from quorate.workbench.sim.trace_executor import ExecutedNode
 from quorate.workbench.traces.diagram_model import Step
-from quorate.workbench.traces.explanation import Explanation
+from quorate.workbench.traces.explanation import Fact
 from quorate.workbench.traces.handler_source import handler_source
 from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.step_descriptions import describe_effects
@@ -55,7 +58,8 @@ def page_state(session: Session, header: Header) -> Data:
         "properties": properties,
         "explanations": [
             _explanation(session, header, verdict, show)
-            for verdict in properties
+            # Progress comes last. It assumes that failures are repaired, so it explains the least.
+            for verdict in sorted(properties, key=lambda verdict: verdict.kind is Kind.EVENTUALLY)
             if verdict.status is Status.VIOLATED
         ],
         "source": handler_source(last.before, last.event) if isinstance(last, Step) else (),
@@ -65,14 +69,19 @@ def page_state(session: Session, header: Header) -> Data:
     }
 
 
-def _explanation(session: Session, header: Header, verdict: Verdict, show: Notation) -> Explanation:
+def _explanation(session: Session, header: Header, verdict: Verdict, show: Notation) -> Data:
+    """Return the explanation of a violation, and the number of the move that completes it."""
+    waiting: tuple[Fact, ...] = ()
     if verdict.name in session.violations:
         moves, actors = session.violations[verdict.name]
     else:  # like the verdict, assume that the nodes that are down stay down
         moves = len(session.log)
         hosts = session.execution.hosts
         actors = {name: role for name, role in session.execution.roles().items() if hosts[name].up}
-    return explain(session.world, header, verdict.name, session.log[:moves], actors, show)
+        if session.execution.at_rest():
+            waiting = waiting_facts(session, show)
+    found = explain(session.world, header, verdict.name, session.log[:moves], actors, show)
+    return {**asdict(found), "facts": waiting or found.facts, "move": moves}
 
 
 def _button(label: str, move: Move, obstacle: str | None = None) -> Data:
@@ -166,8 +175,7 @@ def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
         if name not in hidden
     ]
 
-    kind = next(base for base in type(role).__mro__ if not issubclass(base, Strategy))
-    return {"name": role.me, "kind": kind.__name__, "fields": fields}
+    return {"name": role.me, "kind": kind_of(role), "fields": fields}
 
 
 def _field_text(value: object, show: Notation) -> str:

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Iterator
 
 import msgspec
 
-from quorate.kernel import NodeId
+from quorate.kernel import Crash, Emit, NodeId, Output
+from quorate.kernel.node_state import by_role
 from quorate.kernel.process import roles_of
 from quorate.properties.log import Decided
 from quorate.properties.replication import Committed, Learned
 from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft.messages import Batch
 from quorate.protocols.byzantine.pbft.state import NULL
 from quorate.protocols.paxos import multi_paxos
+from quorate.workbench.playground.forgery import Liar
 from quorate.workbench.playground.session import Session
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.notation import SLOTS_MAX, Notation
@@ -57,13 +61,15 @@ class LogTable(msgspec.Struct, frozen=True):
 def log_table(session: Session, show: Notation) -> LogTable | None:
     """Describe the logs of a session's replicas. Returns None if it has no such replicas."""
     logs: list[tuple[_PaxosLog | _PbftLog, bool]] = []
+    all_steps = [step for step in session.log if isinstance(step, Step)]
+    batches = _batches_in(all_steps)
     for lane, node in enumerate(session.nodes):
-        steps = [step for step in session.log if isinstance(step, Step) and step.node == lane]
+        steps = [step for step in all_steps if step.node == lane]
         for role in roles_of(node.actor):
             if isinstance(role, multi_paxos.Replica):
                 logs.append((_PaxosLog(role, steps, show), node.up))
             elif isinstance(role, pbft.Replica):
-                logs.append((_PbftLog(role, steps, show), node.up))
+                logs.append((_PbftLog(role, steps, batches, show), node.up))
     if not logs:
         return None
 
@@ -74,6 +80,28 @@ def log_table(session: Session, show: Notation) -> LogTable | None:
         for log, up in logs
     ]
     return LogTable(slots, rows, logs[0][0].legend, _explain_repeated_value(rows))
+
+
+def _batches_in(steps: list[Step]) -> dict[bytes, Batch]:
+    """Return the batches that replicas of PBFT have had after any of these steps, by digest."""
+    return {
+        digest: batch
+        for step in steps
+        for role in roles_of(step.after)
+        if isinstance(role, pbft.Replica)
+        for digest, batch in role.batches.items()
+    }
+
+
+def _outputs_of(me: NodeId, steps: list[Step]) -> Iterator[Output]:
+    """Yield the outputs of a role, including those that were withheld because it is a traitor."""
+    for step in steps:
+        effects = step.effects
+        if isinstance(step.before, Liar) and not isinstance(step.event, Crash) and not step.failed:
+            effects = step.before.honest_effects(step.event)
+        for role, effect in by_role(step.role, effects):
+            if role == me and isinstance(effect, Emit):
+                yield effect.output
 
 
 def _explain_repeated_value(rows: list[LogRow]) -> str:
@@ -110,9 +138,8 @@ class _PaxosLog:
         self._show = show
         self._decided = {
             output.slot: output.value
-            for step in steps
-            for role, output in step.outputs
-            if role == replica.me and isinstance(output, Decided)
+            for output in _outputs_of(replica.me, steps)
+            if isinstance(output, Decided)
         }
 
     def cell(self, slot: int) -> LogCell:
@@ -137,7 +164,9 @@ class _PbftLog:
     Batches that the replica has already truncated are recovered from its earlier steps.
     """
 
-    def __init__(self, replica: pbft.Replica, steps: list[Step], show: Notation) -> None:
+    def __init__(
+        self, replica: pbft.Replica, steps: list[Step], batches: dict[bytes, Batch], show: Notation
+    ) -> None:
         self.name = replica.me
         self.role = "primary" if replica.leads else "view change" if replica.leaving else "backup"
         self.leads = replica.leads
@@ -152,17 +181,12 @@ class _PbftLog:
         self._show = show
         self._decided = {
             output.seq: output.digest
-            for step in steps
-            for role, output in step.outputs
-            if role == replica.me and isinstance(output, Committed | Learned)
+            for output in _outputs_of(replica.me, steps)
+            if isinstance(output, Committed | Learned)
         }
-        self._batches = {
-            digest: batch
-            for step in steps
-            for role in roles_of(step.after)
-            if isinstance(role, pbft.Replica)
-            for digest, batch in role.batches.items()
-        }
+        # A replica can receive a batch, execute it and truncate it within one step, so the batch
+        # may show only in the other replicas. Its own come first: in a mutant, they may differ.
+        self._batches = batches | _batches_in(steps)
 
     def cell(self, slot: int) -> LogCell:
         """Return the status and the text that the playground shows for one sequence number.

@@ -67,6 +67,14 @@ SEED = 373
 because its runs begin without a long wait: in Multi-Paxos, a client soon asks the new leader."""
 
 
+class ImpossibleMove(UsageError):
+    """A move cannot be made. `index` is the number of moves before it."""
+
+    def __init__(self, index: int, why: Impossible) -> None:
+        super().__init__(f"move {index + 1} is impossible: {why}")
+        self.index = index
+
+
 class Pending(NamedTuple):
     """The timing of a message in flight or of an armed timer.
 
@@ -92,6 +100,7 @@ class Session:
         is_lossy: Whether the world allows messages to be lost.
         broken_assumptions: What the player did although the world rules it out, in words.
         notation: Formats the values in `log`.
+        errors: The exceptions that handlers have raised.
         violations: For each violated invariant, the number of moves that led to the violation, and
             the roles after them.
     """
@@ -121,6 +130,7 @@ class Session:
         self.broken_assumptions: dict[str, None] = {}
         self.notation = Notation()
         self.violations: dict[str, tuple[int, dict[NodeId, Actor]]] = {}
+        self.errors: list[Exception] = []
         self._armed: dict[tuple[NodeId, Timer], Pending] = {}
 
     def make(self, move: Move) -> None:
@@ -130,7 +140,7 @@ class Session:
         try:
             entry = self._carry_out(move)
         except Impossible as why:
-            raise UsageError(f"move {len(self.moves) + 1} is impossible: {why}") from why
+            raise ImpossibleMove(len(self.moves), why) from why
 
         self.moves.append(move)
         self.log.append(entry)
@@ -277,6 +287,8 @@ class Session:
                 self.execution.gone.add(me)
 
         done = self.execution.happen(me, event, heard)
+        if done.error is not None:
+            self.errors.append(done.error)
         sent = []
         for role, effect in by_role(me, done.left):
             if isinstance(effect, Send) and effect.to in self.lanes:

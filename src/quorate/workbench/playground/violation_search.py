@@ -8,7 +8,17 @@ import msgspec
 
 from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Effect, Kind, Observer, Record, Timeout, TraceEvent, World
+from quorate.kernel import (
+    Crash,
+    Effect,
+    Kind,
+    Observer,
+    Property,
+    Record,
+    Timeout,
+    TraceEvent,
+    World,
+)
 from quorate.kernel.events import core
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.modelcheck.evaluator import Evaluator
@@ -21,6 +31,7 @@ from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.playground.moves import Heal, StartNode
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.trace_import import follow
+from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.step_descriptions import handled
 
@@ -36,6 +47,21 @@ class SearchOutcome(msgspec.Struct, frozen=True):
     text: str
 
 
+def search_obstacle(session: Session) -> str | None:
+    """Return why no search can start from the state of a session, or None if one can."""
+    if is_timed(session.world) and session.world.clocks is None:
+        return "the nodes read clocks, for which this world has no model; try `quorate simulate`"
+    if not _safety(session):
+        return "this world has no safety property; `quorate check` also checks liveness"
+    if all(prop.name in session.execution.monitor.broken for prop in _safety(session)):
+        return "each safety property is violated already; go back to an earlier move"
+    return None
+
+
+def _safety(session: Session) -> list[Property]:
+    return [prop for prop in session.world.properties if prop.kind in (Kind.ALWAYS, Kind.AT_REST)]
+
+
 def find_violation(session: Session) -> SearchOutcome:
     """Search from the state of a session, and make the moves that lead to a violation, if any.
 
@@ -44,6 +70,8 @@ def find_violation(session: Session) -> SearchOutcome:
 
     Raises UsageError if the world cannot be checked.
     """
+    if obstacle := search_obstacle(session):
+        raise UsageError(f"cannot search for a violation: {obstacle}")
     before = len(session.moves)
     if session.cuts:
         session.make(Heal())
@@ -52,17 +80,7 @@ def find_violation(session: Session) -> SearchOutcome:
             session.make(StartNode(node.initial.me))
 
     monitor = session.execution.monitor
-    open_properties = tuple(
-        prop
-        for prop in session.world.properties
-        if prop.kind in (Kind.ALWAYS, Kind.AT_REST) and prop.name not in monitor.broken
-    )
-    if not open_properties:
-        raise UsageError(
-            "cannot search for a violation: no safety property holds in this state; go back to an "
-            "earlier move"
-        )
-
+    open_properties = tuple(prop for prop in _safety(session) if prop.name not in monitor.broken)
     actors = monitor.global_state().actors.values()
     observers = tuple(actor for actor in actors if isinstance(actor, Observer))
     world = msgspec.structs.replace(session.world, properties=open_properties, observers=observers)
@@ -72,7 +90,9 @@ def find_violation(session: Session) -> SearchOutcome:
         path = search.path(state)
         nodes = [process.me for process in world.processes]
         follow(session, (Record(0, nodes[p], event, "") for p, events in path for event in events))
-        return SearchOutcome(True, f"{len(session.moves) - before} more moves violate “{name}”.")
+        count = len(session.moves) - before
+        moves = "1 more move violates" if count == 1 else f"{count} more moves violate"
+        return SearchOutcome(True, f"{moves} “{name}”.")
     return SearchOutcome(False, _coverage(search.process_states.model, stats))
 
 
@@ -93,7 +113,9 @@ def _search(world: World, session: Session) -> tuple[Search, SearchStats]:
 
 def _coverage(model: Model, stats: SearchStats) -> str:
     """Describe what a search that found no violation has covered, and what it has not."""
-    if stats.stop_reason is None:
+    if stats.stop_reason is None and stats.distinct == 1:
+        result = "No violation in this state, and no other state can follow."
+    elif stats.stop_reason is None:
         result = f"No violation in any of the {stats.distinct:,} states that can follow."
     else:
         result = (

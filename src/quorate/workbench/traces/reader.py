@@ -90,7 +90,11 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
 
     records = []
     notes = []
-    lines = data.split(b"\n")[:-1]  # a full disk may cut off the last line
+    lines = data.split(b"\n")
+    # A crash or a full disk may cut off the last line of a node's recording. Any other trace was
+    # written at once, so a part of it would silently show another run.
+    if not lines[-1].strip() or header.executor == "runtime":
+        lines.pop()
     for number, line in enumerate(lines[1:], start=2):
         try:
             check_json_depth(line, JSON_DEPTH_MAX)
@@ -101,7 +105,10 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
             typed = {"event": _event(raw["event"], kinds), "lost": tuple(raw.get("lost", ()))}
             records.append(Record(**raw | typed))
         except (ValueError, msgspec.DecodeError, KeyError, TypeError) as error:
-            raise UsageError(f"{path}, line {number}: invalid trace record ({error})") from error
+            hint = "; the file may be cut off" if number == len(lines) else ""
+            raise UsageError(
+                f"{path}, line {number}: invalid trace record ({error}){hint}"
+            ) from error
     return Trace(header, tuple(records), tuple(notes))
 
 

@@ -81,6 +81,6 @@ function replicaCard(replica, { leader }) {
 function eventList(events) {
   if (!events.length) return empty("Nothing has happened yet.");
   const item = ({ time, node, text }) =>
-    html("li", { class: "event", "data-key": `${time} ${node}` }, html("time", {}, format.clock(time)), badge(node), html("span", {}, text));
+    html("li", { class: "event", "data-key": `${time} ${node}` }, html("time", {}, format.clock(time)), badge(node), html("span", {}, prose(text)));
   return html("ol", { class: "list" }, events.map(item));
 }

@@ -32,6 +32,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.log import (
     Appended,
     Offered,
@@ -157,6 +158,7 @@ def world(
 
     `truncate`: values between truncations of the log.
     """
+    require_at_least(1, nodes=nodes)
     quorum = Majority(tuple(f"n{i}" for i in range(1, nodes + 1)))
     replicas = [Replica(node, Flexible(quorum, quorum), rounds) for node in quorum.nodes]
     proposers = [Client(f"c{i}", quorum.nodes, values, truncate) for i in range(1, clients + 1)]

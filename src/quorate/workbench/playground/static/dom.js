@@ -24,8 +24,27 @@ export const classes = (...names) => names.filter(Boolean).join(" ");
 
 /** Creates a button for a move that Python has offered. Clicking it sends a "move" event. */
 export function moveButton({ label, move, obstacle }, style = "") {
-  const onclick = () => document.dispatchEvent(new CustomEvent("move", { detail: move }));
+  // The second half of a double click would hit the button that has taken this one's place.
+  const onclick = ({ detail: clicks }) => clicks === 2 || document.dispatchEvent(new CustomEvent("move", { detail: move }));
   return html("button", { class: style, disabled: Boolean(obstacle), title: obstacle, onclick }, label);
+}
+
+/** Splits a text in which code is between backticks. */
+export const prose = (text) =>
+  text.split("`").map((part, index) => (index % 2 ? html("code", {}, part) : part)).filter(Boolean);
+
+/** Redraws the page. The keyboard's focus goes to the button that takes the focused one's place. */
+export function keepingFocus(draw) {
+  const old = document.querySelector("main button:focus-visible");
+  if (!old) return draw();
+  const section = old.closest("section");
+  const nameOf = (button) => button.ariaLabel ?? button.textContent;
+  const buttons = () => [...section.querySelectorAll("button:enabled:not([inert])")];
+  const namesakes = () => buttons().filter((button) => nameOf(button) === nameOf(old));
+  const [rank, position] = [namesakes().indexOf(old), buttons().indexOf(old)];
+  draw();
+  const heir = namesakes()[rank] ?? namesakes().at(-1) ?? buttons()[position] ?? buttons().at(-1) ?? $("#step");
+  if (!old.isConnected || old.inert) heir.focus();
 }
 
 /** Opens a menu next to an element. */
@@ -33,6 +52,7 @@ export function openMenu(anchor, ...content) {
   const menu = $("#menu");
   menu.replaceChildren(...content.filter(Boolean));
   menu.showPopover();
+  menu.querySelector("button:enabled")?.focus({ preventScroll: true });
   const box = anchor.getBoundingClientRect();
   const fitsBelow = box.bottom + menu.offsetHeight + 8 < innerHeight;
   menu.style.left = `${Math.max(8, Math.min(box.left, innerWidth - menu.offsetWidth - 8))}px`;

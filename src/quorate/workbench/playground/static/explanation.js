@@ -1,6 +1,6 @@
 // Draws why a property is violated, logs as rows of slots, and the source of the current step.
 
-import { $, classes, html } from "./dom.js";
+import { $, classes, html, prose } from "./dom.js";
 
 export const FACT_MARK = "✱";
 export const DEPARTURE_MARK = "≠";
@@ -12,21 +12,24 @@ export function markedMoves({ explanations: [first] }) {
 }
 
 /** Draws the explanations. One mistake often violates several properties, so all but the first are folded. */
-export function drawExplanations({ explanations: [first, ...others] }, goTo) {
+export function drawExplanations([first, ...others], at, goTo) {
   $("main").classList.toggle("explained", Boolean(first));
   $("#explanations").hidden = !first;
   if (!first) return;
   $("#explanations").replaceChildren(
     html("div", {},
-      violation(first, goTo),
-      others.map((each) => html("details", {}, html("summary", {}, `Also violated: ${each.name}`), violation(each, goTo)))),
+      violation(first, at, goTo),
+      others.map((each) => html("details", {}, html("summary", {}, `Also violated: ${each.name}`), violation(each, at, goTo)))),
     first.mutation ? mutant(first.mutation, goTo) : "");
 }
 
-function violation({ name, statement, facts, context, logs, byzantine }, goTo) {
+function violation({ name, statement, facts, context, logs, byzantine, move }, at, goTo) {
+  const jump = html("button", { onclick: () => goTo(move) }, `Go to move ${move}`);
   return html("div", { class: "violation" },
-    html("h3", {}, `Violated: ${name}`),
-    html("p", {}, html("small", {}, "Required: "), statement),
+    at < move
+      ? html("h3", {}, `Violated later, at move ${move}: ${name}`, jump)
+      : html("h3", {}, `Violated: ${name}`, html("small", {}, ` at move ${move}`)),
+    html("p", {}, html("small", {}, "Required: "), prose(statement)),
     byzantine.length > 0 && html("p", {}, html("small", {}, "Byzantine: "), byzantine.join(", ")),
     factList(facts, "fact", FACT_MARK, goTo),
     context.length > 0 && html("small", {}, facts.length ? "The property also sees:" : "The property sees:"),
@@ -39,7 +42,7 @@ function mutant({ name, summary, diff, departures }, goTo) {
   const style = { "-": "removed", "+": "added" };
   return html("div", { class: "mutation" },
     html("h3", {}, `Mutant: ${name}`),
-    html("p", {}, summary),
+    html("p", {}, prose(summary)),
     factList(departures, "departure", DEPARTURE_MARK, goTo),
     diff.length > 0 && html("small", {}, "Lines that differ (− original, + mutant):"),
     html("div", { class: "code" }, diff.map((line) => codeLine(line[0], line.slice(2), style[line[0]]))));

@@ -2,6 +2,8 @@
 
 import { $, classes, html } from "./dom.js";
 
+let newest; // the last slot that was in use
+
 export function drawLogs({ logs }) {
   $("#logs").hidden = !logs;
   if (!logs) return;
@@ -20,4 +22,12 @@ export function drawLogs({ logs }) {
   $("#logs table").replaceChildren(
     html("thead", {}, html("tr", {}, ["slot", ...slots].map((slot) => html("th", { scope: "col" }, slot)))),
     html("tbody", {}, rows.map(row)));
+
+  // A narrow screen has room for only a few slots, so follow the newest one.
+  const column = Math.max(...rows.map(({ cells }) => cells.findLastIndex(({ status }) => status !== "empty")));
+  if (slots[column] === newest) return;
+  newest = slots[column];
+  const view = $("#logs > div");
+  const heading = $("#logs thead tr").cells[column + 1];
+  view.scrollLeft = heading.offsetLeft + heading.offsetWidth - view.clientWidth;
 }

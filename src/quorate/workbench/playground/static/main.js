@@ -2,7 +2,7 @@
 
 import { call } from "./backend.js";
 import { drawDiagram } from "./diagram.js";
-import { $, html } from "./dom.js";
+import { $, html, keepingFocus, prose } from "./dom.js";
 import { drawExplanations, drawSource } from "./explanation.js";
 import { drawLogs } from "./logs.js";
 import { drawPanels } from "./panels.js";
@@ -10,23 +10,37 @@ import { drawRing } from "./ring.js";
 
 const MOVE_MS = 650;
 const REPETITION_SPEEDUP = 6; // Play hurries through heartbeats and retries
+const RELOADED = "The file has changed, so the moves were made again with its new code.";
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
+const TOUCH_MS = 600; // how long Play waits for a touch to become either a tap or a swipe
 let state = null; // the latest response
-let furthest = null; // the response that reaches furthest into the same moves, to draw their future
+let ending = null; // the response for the end of the same moves, to draw their future
 let queue = Promise.resolve();
 let waiting = 0;
+let visit = 0; // counts the browser's moves through its history
 let playing = null; // a token for the loop that is playing
+let touchedAt = -Infinity;
 
-/** Sends a request after all earlier ones. `request` is a function, so that it can use their results. */
-function send(request, progress = "") {
+/**
+ * Sends a request after all earlier ones. `request` is a function, so that it can use their results.
+ * It returns nothing if they have made it pointless.
+ */
+function send(request, { progress = "", isLink = false, remark = "" } = {}) {
+  const sentIn = visit;
   waiting += 1;
   document.body.ariaBusy = "true";
   queue = queue
     .then(async () => {
+      const body = sentIn === visit && request();
+      if (!body) return;
       if (progress) notify(progress);
-      const response = await call(request());
+      const response = await call(body);
       if (response.error) throw new Error(response.error);
-      show(response);
+      const end = await endingOf(response);
+      // After the browser's Back, a late response would overwrite the run that it has restored.
+      if (sentIn !== visit) return;
+      remember(response, isLink);
+      keepingFocus(() => show(response, end, remark));
     })
     .catch((error) => {
       pause();
@@ -40,45 +54,66 @@ function send(request, progress = "") {
   return queue;
 }
 
+/** Resolves to the response for the last move of a response's run. */
+async function endingOf(response) {
+  const { run } = response;
+  if (run.at === run.moves.length) return response;
+  if (isSameWorld(ending, response) && same(ending.run.moves, run.moves)) return ending;
+  const end = await call({ run: { ...run, at: run.moves.length } });
+  return end.error ? response : end;
+}
+
+/** Puts a run into the address. If it replaces any moves, the old run stays in the history. */
+function remember({ run, fragment }, isLink) {
+  const old = state?.run;
+  const keepsAll = !old || (same(old.header, run.header) && same(old.moves, run.moves.slice(0, old.moves.length)));
+  history[isLink || keepsAll ? "replaceState" : "pushState"](null, "", `#${fragment}`);
+}
+
 function notify(text, style = "") {
-  $("#notice").textContent = text;
+  $("#notice").replaceChildren(...prose(text));
   $("#notice").className = style;
 }
 
 const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+const isSameWorld = (a, b) => same([a?.run.header, a?.setup.version], [b.run.header, b.setup.version]);
 const movesMade = ({ run }) => run.moves.slice(0, run.at);
 const violations = ({ properties }) => properties.filter(({ status }) => status === "violated").length;
 
 const frameMs = () => $("#speed").value / (state?.is_repetition ? REPETITION_SPEEDUP : 1);
 
-function show(response) {
+function show(response, end, remark) {
   const previous = state;
   state = response;
-  const isSameWorld = same(previous?.run.header, state.run.header);
-  const follows = isSameWorld && state.run.at > previous.run.at
+  ending = end;
+  const isNewWorld = !isSameWorld(previous, state);
+  const follows = !isNewWorld && state.run.at > previous.run.at
     && same(movesMade(previous), movesMade(state).slice(0, previous.run.at));
-  const isSameRun = isSameWorld && same(previous.run.moves, state.run.moves);
-  if (!isSameRun || state.run.at >= furthest.run.at) furthest = state;
   if (state.notice || (follows && violations(state) > violations(previous))) pause();
 
-  history.replaceState(null, "", `#${state.fragment}`);
   $("main").hidden = false;
-  notify(state.notice ?? state.run.title ?? "");
-  if (!isSameWorld) drawSetup();
+  $("#setup").inert = $("#controls").inert = false;
+  const isReloaded = previous && previous.setup.version !== state.setup.version;
+  notify(state.notice || (isReloaded && RELOADED) || remark || state.run.title || "");
+  if (isNewWorld) drawSetup();
   $("#position").max = state.run.moves.length;
   $("#position").value = state.run.at;
   $("#clock").textContent = `move ${state.run.at} of ${state.run.moves.length} · ${state.now_ms} ms`;
   $("#back").disabled = state.run.at === 0;
-  drawExplanations(furthest, (at) => goTo(() => at));
+  $("#search").disabled = Boolean(state.search_obstacle);
+  drawExplanations(explanations(), state.run.at, (at) => goTo(() => at));
   drawSource(state);
   drawLogs(state);
   drawPanels(state, follows ? previous : null);
   drawPictures(follows && !calm.matches ? Math.min(MOVE_MS, playing ? frameMs() : MOVE_MS) : 0);
 }
 
+/** Returns the violations of the present state, or else those that the later moves lead to. */
+const explanations = () => (state.explanations.length ? state : ending).explanations;
+
 function drawPictures(duration) {
   // The diagram comes first: with many nodes it widens its column, which narrows that of the ring.
-  drawDiagram(furthest, state.run.at, (at) => goTo(() => at));
+  drawDiagram({ ...ending, explanations: explanations() }, state.run.at, (at) => goTo(() => at));
   drawRing(state, duration);
 }
 
@@ -88,22 +123,23 @@ function drawSetup() {
   $("#protocol").replaceChildren(
     ...Object.entries(setup.families).map(([label, names]) => html("optgroup", { label }, options(names, header.protocol))));
   $("#world").replaceChildren(...options(setup.worlds, header.world));
+  if (header.mutant) $("#world").append(html("option", { selected: true, disabled: true }, "the mutant's own"));
   $("#mutant").replaceChildren(...options(["", ...setup.mutants], header.mutant ?? ""));
   $("#settings").replaceChildren(
     ...Object.entries(setup.settings).map(([name, value]) => html("label", {}, name, html("input", { name, value }))),
     html("button", { class: "primary" }, "Apply"));
   document.title = `${setup.title} · Quorate playground`;
-  $("#title").replaceChildren(setup.title, html("small", {}, setup.summary));
+  $("#title").replaceChildren(setup.title, html("small", {}, prose(setup.summary)));
   $("#summary").replaceChildren(
-    setup.model ? `Model: ${setup.model}. ` : "",
-    setup.mistake ? html("b", {}, `Mutant: ${setup.mistake}.`) : "");
+    ...prose(setup.model ? `Model: ${setup.model}. ` : ""),
+    html("b", {}, prose(setup.mistake ? `Mutant: ${setup.mistake}. ` : ""), state.silent_traitors));
 }
 
 // What the player can do.
 
-function open(header) {
+function open(header, remark) {
   pause();
-  send(() => ({ run: { header: { executor: "play", ...header } } }));
+  send(() => ({ run: { header: { executor: "play", ...header } } }), { remark });
 }
 
 function goTo(position) {
@@ -124,7 +160,7 @@ async function play() {
   $("#play").textContent = "Pause";
   while (playing === token) {
     const began = performance.now();
-    await step("play");
+    if (began - touchedAt > TOUCH_MS) await step("play");
     await new Promise((done) => setTimeout(done, began + frameMs() - performance.now()));
   }
 }
@@ -136,8 +172,10 @@ function pause() {
 
 async function openLink() {
   pause();
-  await send(() => ({ fragment: location.hash.slice(1) }));
-  if (state || !location.hash) return;
+  visit += 1;
+  const fragment = location.hash.slice(1);
+  await send(() => ({ fragment }), { isLink: true });
+  if (state || waiting || !fragment) return;
   const problem = $("#notice").textContent; // show the first run in place of a bad link
   await send(() => ({}));
   notify(problem, "error");
@@ -146,14 +184,37 @@ async function openLink() {
 document.addEventListener("move", ({ detail: move }) => {
   pause();
   $("#menu").hidePopover();
-  send(() => ({ run: { header: state.run.header, moves: [...movesMade(state), move] } }));
+  // The page may have been busy with an earlier click, after which this move is no longer possible.
+  send(() => isOffered(move) && { run: { header: state.run.header, moves: [...movesMade(state), move] } });
 });
-// Pause on a click, or the next frame would remove the button under the pointer.
-$("main").addEventListener("pointerdown", pause);
+
+function isOffered(move) {
+  const buttons = [
+    state.heal ?? [],
+    state.in_flight.map(({ buttons, lies }) => [buttons, lies]),
+    state.nodes.map(({ events, faults, links }) => [events, faults, links]),
+  ];
+  return buttons.flat(Infinity).some((button) => !button.obstacle && same(button.move, move));
+}
+
+// Pause on a click, or the next frame would remove the button under the pointer. A touch may also
+// begin a swipe, so it only delays the next frame, and pauses when it has turned out to be a tap.
+$("main").addEventListener("pointerdown", ({ pointerType }) => {
+  if (pointerType === "mouse") pause();
+  else touchedAt = performance.now();
+});
+$("main").addEventListener("pointerup", pause);
 
 $("#protocol").onchange = ({ target }) => open({ protocol: target.value });
-$("#world").onchange = ({ target }) => open({ protocol: state.run.header.protocol, world: target.value });
-$("#mutant").onchange = ({ target }) => open({ protocol: state.run.header.protocol, mutant: target.value || null });
+$("#world").onchange = ({ target: { value: world } }) => {
+  const { protocol, mutant } = state.run.header;
+  open({ protocol, world }, mutant && `The mutant ${mutant} runs only in its own world, so the world ${world} has no mutant.`);
+};
+$("#mutant").onchange = ({ target: { value: mutant } }) => {
+  const { protocol, world } = state.run.header;
+  const remark = `The mutant ${mutant} runs only in its own world, which has replaced the world ${world}.`;
+  open({ protocol, mutant: mutant || null }, world !== "main" && remark);
+};
 $("#settings").onsubmit = (event) => {
   event.preventDefault();
   const edited = [...new FormData(event.target)].filter(([name, text]) => text !== state.setup.settings[name]);
@@ -179,15 +240,15 @@ $("#reset").onclick = () => open(state.run.header);
 $("#position").onchange = ({ target: { valueAsNumber } }) => goTo(() => valueAsNumber);
 $("#search").onclick = () => {
   pause();
-  send(() => ({ action: "search", run: state.run }), "The checker is searching…");
+  send(() => ({ action: "search", run: state.run }), { progress: "The checker is searching…" });
 };
 addEventListener("keydown", (event) => {
   const button = { " ": "#play", ArrowLeft: "#back", ArrowRight: "#step" }[event.key];
   const isTaken = event.target.matches(event.key === " " ? "input, select, button, summary" : "input, select");
-  if (!button || isTaken || event.altKey || event.metaKey) return;
+  if (!state || !button || isTaken || event.altKey || event.metaKey) return;
   event.preventDefault();
   $(button).click();
 });
-addEventListener("hashchange", openLink);
+addEventListener("popstate", openLink);
 addEventListener("resize", () => state && drawPictures(0));
 openLink();

@@ -10,9 +10,11 @@ const unfolded = new Set();
 
 export function drawPanels(state, previous) {
   $("#properties").replaceChildren(...state.properties.map(property));
-  $("#assumptions").textContent = state.broken_assumptions.length
-    ? `This run goes beyond the selected world, in which ${state.broken_assumptions.join(", and ")}.`
-    : "";
+  const beyond = state.broken_assumptions.join(", and ");
+  $("#assumptions").replaceChildren(...[
+    state.too_many_traitors && html("b", {}, `${state.too_many_traitors} `),
+    beyond && `This run goes beyond the selected world, in which ${beyond}.`,
+  ].filter(Boolean));
   $("#count").textContent = state.in_flight.length || "";
   $("#heal").replaceChildren(state.heal ? moveButton(state.heal) : "");
   $("#messages").replaceChildren(...state.in_flight.map(messageRow));
@@ -48,7 +50,7 @@ export function openNodeMenu(anchor, node) {
 function messageRow(message) {
   const onclick = (event) => openMessageMenu(event.target, message);
   return html("li", { class: classes(colourOf(message.name), message.forged && "forged") },
-    html("span", { class: "what" }, html("b", {}, `${message.src} → ${message.to}`), " ", html("code", {}, message.text)),
+    html("span", { class: "what", title: message.text }, html("b", {}, `${message.src} → ${message.to}`), " ", html("code", {}, message.text)),
     html("span", { class: "buttons" },
       message.buttons.map((each) => moveButton(each)),
       message.lies.length > 0 && html("button", { onclick }, "Lie…")));

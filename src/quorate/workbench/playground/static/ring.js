@@ -72,10 +72,12 @@ function place(element, { x, y }) {
 function drawNode(ring, node, centre, radius, colour, leaderRole) {
   const disc = html("button", {
     class: classes("node", colour, leaderRole && "leads", !node.up && "down", node.traitor && "traitor"),
+    title: node.name,
     "aria-label": `Node ${node.name}`,
     onclick: () => openNodeMenu(disc, node),
   }, html("b", {}, node.name), radius > 28 && html("small", {}, node.up ? leaderRole ?? node.roles[0].kind : "down"));
   disc.style.width = disc.style.height = `${2 * radius}px`;
+  disc.style.setProperty("--fitting", `${(2.4 * radius) / node.name.length}px`); // a font size for the name
   ring.append(disc);
   if (!node.output) return [place(disc, centre)];
   const output = html("span", { class: "output", title: node.output }, node.output);

@@ -1,0 +1,300 @@
+"""The page in Chromium keeps the player's run, and says only what is true about it."""
+
+from __future__ import annotations
+
+import re
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from quorate.cli import run as quorate
+from quorate.workbench.playground.server import PlaygroundServer
+from support.workbench.playground.player import Player, block_two_phase_commit
+
+pytestmark = pytest.mark.slow
+
+PYTHON_ERROR = re.compile("Error|impossible")
+BANK = """\
+from quorate.workbench import Actor, Output, World, always
+from rules import LOWEST
+
+class Balance(Output, frozen=True):
+    amount: int
+
+class Bank(Actor):
+    def on_start(self, ctx, recovered):
+        ctx.output(Balance(-1))
+
+def world():
+    def covered(state):
+        return all(balance.amount >= LOWEST for _, balance in state.outputs(Balance))
+    return World(processes=(Bank("a"), Bank("b")), properties=(always("covered", covered),))
+"""
+
+
+@pytest.fixture
+def play(player: Player, tmp_path: Path) -> Iterator[Callable[[str], None]]:
+    """Runs `quorate play FILE` in `tmp_path`, and opens its page."""
+
+    def start(file: str) -> None:
+        command = [sys.executable, "-m", "quorate", "play", file, "--port", "0", "--no-browser"]
+        process = subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True)
+        stack.enter_context(process)
+        stack.callback(process.send_signal, signal.SIGINT)
+        assert process.stdout is not None
+        url = process.stdout.readline().strip()
+        assert url, "the command has failed"
+        player.page.goto(url)
+        player.wait()
+
+    with ExitStack() as stack:
+        yield start
+
+
+@pytest.fixture(scope="module")
+def trace(tmp_path_factory: pytest.TempPathFactory) -> bytes:
+    """A run of 8 steps that violates “AC1 agreement”."""
+    file = tmp_path_factory.mktemp("trace") / "run.json"
+    command = ["check", "2pc", "--mutant", "aborts_while_prepared", "--trace", str(file)]
+    subprocess.run([sys.executable, "-m", "quorate", *command], capture_output=True, check=False)
+    return file.read_bytes()
+
+
+def find_violation(player: Player) -> int:
+    """Let the checker break a mutant of Paxos, and return the number of moves."""
+    player.choose(mutant="ignores_votes")
+    player.press("Find a violation from here")
+    return player.page.locator("#run li").count()
+
+
+def go_to(player: Player, move: int) -> None:
+    player.page.locator("#position").fill(str(move))
+    player.wait()
+
+
+def lie(player: Player, message: str, number: int = 0) -> None:
+    player.press("Lie…", player.page.locator("#messages li", has_text=message).first)
+    player.page.locator("#menu .buttons").last.locator("button").nth(number).click()
+    player.wait()
+
+
+def test_replicas_that_agree_show_one_label_and_the_page_fits_a_laptop(player: Player) -> None:
+    """The primary r1 lies to r2 and r3, so r2 gets slot 1's batch late, and r1 is a traitor."""
+    page = player.page
+    page.set_viewport_size({"width": 1280, "height": 720})
+    player.choose(protocol="pbft", speed="fast")
+    player.press("Step")
+    player.press("Step")
+    lie(player, "r1 → r2 PrePrepare")
+    lie(player, "r1 → r3 PrePrepare")
+    messages = page.locator("#messages").bounding_box()
+
+    first_slots = page.locator("#logs td:first-of-type")
+    page.click("#play")
+    expect(first_slots).to_have_class([re.compile("decided|compacted")] * 4)
+    page.click("#title")  # pauses
+    player.wait()
+    assert first_slots.all_inner_texts() == ["c1.1"] * 4
+    assert messages is not None
+    assert messages["height"] > 130  # two long messages with their buttons
+    for part in ("#controls", "#ring", "#messages"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+
+
+def test_the_menus_say_why_a_mutant_and_a_world_exclude_each_other(player: Player) -> None:
+    notice = player.page.locator("#notice")
+    player.choose(mutant="ignores_votes", world="duel")
+    assert re.search("ignores_votes.*duel", notice.inner_text())
+    player.choose(mutant="ignores_votes")
+    assert re.search("ignores_votes.*duel", notice.inner_text())
+    player.choose(mutant="")
+    expect(notice).to_be_hidden()
+
+
+def test_the_browsers_back_restores_a_run_that_was_replaced(player: Player) -> None:
+    """A move in the past, Reset and a menu each replace the run. Moving within it adds no entry."""
+    page = player.page
+    moves = find_violation(player)
+    entries = page.evaluate("history.length")
+    go_to(player, 10)
+    assert page.evaluate("history.length") == entries
+    for replace in (
+        page.locator("#messages button:text-is('Drop')").first.click,
+        page.locator("#reset").click,
+        lambda: page.locator("#protocol").press("ArrowDown"),
+    ):
+        replace()
+        expect(page.locator("#run li")).not_to_have_count(moves)
+        page.go_back()
+        expect(page.locator("#clock")).to_contain_text(f"move 10 of {moves}")
+        expect(page.locator("#mutant")).to_have_value("ignores_votes")
+
+
+def test_a_link_into_the_past_keeps_the_future_and_names_the_violating_move(player: Player) -> None:
+    page = player.page
+    page.set_viewport_size({"width": 1280, "height": 720})
+    moves = find_violation(player)
+    go_to(player, 10)
+    before = page.locator("#explanations, #run").all_inner_texts()
+    page.reload()
+    player.wait()
+    assert page.locator("#explanations, #run").all_inner_texts() == before
+    assert player.red() == {}
+    expect(page.locator("#explanations h3").first).to_contain_text(f"later, at move {moves}")
+    for part in ("#controls", "#ring", "#messages"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+
+
+def test_a_changed_file_is_loaded_again(
+    player: Player, play: Callable[[str], None], tmp_path: Path
+) -> None:
+    """The file is corrected, then a module that it imports changes, and then a node is renamed."""
+    page = player.page
+    (tmp_path / "bank.py").write_text(BANK)
+    (tmp_path / "rules.py").write_text("LOWEST = 0")
+    play("bank.py")
+    assert list(player.red()) == ["covered"]
+
+    def save(name: str, text: str) -> None:
+        (tmp_path / name).write_text(text)
+        page.reload()
+        page.wait_for_selector("body[aria-busy=false]")
+
+    save("bank.py", BANK.replace("-1", "+1"))
+    assert player.red() == {}
+    expect(page.locator("#source")).to_contain_text("Balance(+1)")
+    save("rules.py", "LOWEST = 2")
+    assert list(player.red()) == ["covered"]
+    save("bank.py", "def world(:")
+    expect(page.locator("#notice.error")).to_contain_text("bank.py")
+    save("bank.py", BANK.replace('"b"', '"c"'))
+    expect(page.locator("#notice")).to_contain_text("move 2")
+    expect(page.locator("#ring .node b")).to_have_text(["a", "c"])
+
+
+def test_a_trace_opens_under_each_of_its_suffixes(
+    player: Player, play: Callable[[str], None], tmp_path: Path, trace: bytes
+) -> None:
+    (tmp_path / "run.jsonl").write_bytes(trace)
+    play("run.jsonl")
+    assert "AC1 agreement" in player.red()
+
+
+@pytest.mark.parametrize("within_line", [True, False])
+def test_a_trace_that_is_cut_off_is_rejected(
+    tmp_path: Path,
+    trace: bytes,
+    within_line: bool,
+    server: PlaygroundServer,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    """The port is taken, so that the command ends even if it accepts the trace."""
+    file = tmp_path / "run.json"
+    file.write_bytes(trace[:-9] if within_line else b"".join(trace.splitlines(True)[:-1]))
+    assert quorate(["play", str(file), "--port", str(server.server_port)]) != 0
+    assert "cut off" in " ".join(capsys.readouterr().err.split())
+
+
+def test_a_search_is_offered_only_if_it_can_run(player: Player) -> None:
+    """The checker needs a model of the clocks, which only the small world of `lease` has."""
+    search = player.page.locator("#search")
+    for protocol in ("master_lease", "phi_accrual", "lease"):
+        player.choose(protocol=protocol)
+        assert not search.is_visible()
+    player.choose(world="small")
+    assert search.is_visible()
+
+
+def test_a_lie_that_a_protocol_cannot_handle_gets_a_plain_message(player: Player) -> None:
+    """Chandy and Lamport assume that nobody lies, so their code fails on a forged marker."""
+    page = player.page
+    player.choose(protocol="chandy_lamport", speed="fast")
+    player.at_node("n1", "Fire record")
+    while not page.locator("#messages li", has_text="Data").count():
+        player.press("Step")
+    lie(player, "Data")
+    page.click("#play")
+    expect(page.locator("#play")).to_have_text("Play")
+    expect(page.locator("#notice")).to_be_visible()
+    assert not PYTHON_ERROR.search(page.inner_text("body"))
+
+
+def test_a_setting_of_zero_nodes_gets_a_plain_message(player: Player) -> None:
+    page = player.page
+    player.choose(protocol="multi_paxos")
+    player.press("Settings")
+    page.fill("input[name=nodes]", "0")
+    page.click("#settings button")
+    page.wait_for_selector("body[aria-busy=false]")
+    assert not PYTHON_ERROR.search(page.inner_text("body"))
+    expect(page.locator("#notice")).to_contain_text("nodes")
+
+
+def test_a_double_click_delivers_one_message_and_the_keyboard_keeps_its_place(
+    player: Player,
+) -> None:
+    page = player.page
+    rows = page.locator("#run li")
+    before = rows.count()
+    deliver = page.locator("#messages button:text-is('Deliver')").first
+    deliver.evaluate("button => { button.click(); button.click(); }")  # both before any response
+    player.wait()
+    page.mouse.move(0, 0)
+    deliver.dblclick(delay=100)
+    player.wait()
+    assert rows.count() == before + 2
+
+    deliver.press("Tab")
+    page.keyboard.press("Shift+Tab")
+    page.keyboard.press("Enter")
+    player.wait()
+    expect(deliver).to_be_focused()
+    page.locator("#ring .node").first.press("Enter")
+    expect(page.locator("#menu button").first).to_be_focused()
+
+
+def test_a_blocked_commit_is_explained_by_the_crashed_coordinator(player: Player) -> None:
+    block_two_phase_commit(player)
+    first = player.page.locator("#explanations .violation").first
+    expect(first.locator("h3")).to_contain_text("no participant is blocked")
+    for name in ("rm1", "rm2"):
+        expect(first).to_contain_text(f"participant {name} waits for the crashed coordinator tm")
+
+
+def test_a_lie_beyond_the_limit_says_that_there_are_too_many_traitors(player: Player) -> None:
+    """Of four generals, p3 is a traitor from the start. That is tolerated, but p4's lie is not."""
+    player.choose(protocol="byzantine_generals")
+    expect(player.page.locator("#summary")).to_contain_text("p3")
+    expect(player.page.locator("#assumptions")).to_be_hidden()
+    while not player.page.locator("#messages li", has_text="p4 → p2").count():
+        player.press("Step")
+    lie(player, "p4 → p2")
+    expect(player.page.locator("#assumptions")).to_contain_text(
+        "p3, p4. Two traitors are more than four generals tolerate"
+    )
+
+
+def test_on_a_phone_a_swipe_does_not_stop_play_but_a_tap_does(
+    browser: Browser, server: PlaygroundServer
+) -> None:
+    with browser.new_page(viewport={"width": 390, "height": 720}, has_touch=True) as page:
+        page.goto(f"{server.url}#protocol=multi_paxos")
+        Player(page).choose(speed="fast")
+        page.tap("#play")
+        screen = page.context.new_cdp_session(page)
+        for kind, y in (("touchStart", 600), ("touchMove", 500), ("touchMove", 400)):
+            screen.send(
+                "Input.dispatchTouchEvent", {"type": kind, "touchPoints": [{"x": 30, "y": y}]}
+            )
+        screen.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+        # Slot 8 is beyond the right edge, unless the table follows the log.
+        expect(page.locator("#logs .leads td:nth-of-type(8)")).not_to_have_class("empty")
+        assert page.locator("#logs > div").evaluate("view => view.scrollLeft") > 0
+        page.tap("#title")
+        expect(page.locator("#play")).to_have_text("Play")
