@@ -26,6 +26,8 @@ with contextlib.suppress(ImportError):
 Opener = Callable[[Path, int], int]
 """Opens a path with the flags of `os.open`."""
 
+USES_DESCRIPTORS = sys.platform != "win32"
+"""Whether `replacing` works within an open directory, which nobody can then swap for another."""
 GET_VERSION = 0x80087601  # FS_IOC_GETVERSION on most architectures
 IN_USE_ATTEMPTS = 100
 IN_USE_RETRY_S = 0.02
@@ -55,14 +57,23 @@ def write_at(fd: int, data: bytes | memoryview, offset: int) -> int:
 
 def sync_data(fd: int) -> None:
     """Return once the content and the size of a file are durable."""
-    if sys.platform == "win32":
-        os.fsync(fd)
-    elif hasattr(os, "fdatasync"):
+    if sys.platform != "win32" and hasattr(os, "fdatasync"):
         os.fdatasync(fd)
-    elif hasattr(fcntl, "F_FULLFSYNC"):  # on macOS, fsync may leave the data in the drive's cache
-        fcntl.fcntl(fd, fcntl.F_FULLFSYNC)
     else:
-        os.fsync(fd)
+        sync(fd)
+
+
+def sync(fd: int) -> None:
+    """Return once a file or a directory is durable, with its owner and its mode."""
+    # On macOS, fsync may leave the data in the drive's cache.
+    if sys.platform != "win32" and hasattr(fcntl, "F_FULLFSYNC"):
+        try:
+            fcntl.fcntl(fd, fcntl.F_FULLFSYNC)
+            return
+        except OSError as error:  # a network file system may have only fsync
+            if error.errno not in (errno.ENOTSUP, errno.EINVAL, errno.ENOTTY):
+                raise
+    os.fsync(fd)
 
 
 def sync_directory(path: Path, opener: Opener) -> None:
@@ -70,7 +81,7 @@ def sync_directory(path: Path, opener: Opener) -> None:
     if sys.platform == "win32":
         return win32.flush_directory(path)
     with _opened_directory(path, opener) as fd:
-        os.fsync(fd)
+        sync(fd)
 
 
 def replace(source: Path, target: Path) -> None:
@@ -112,43 +123,66 @@ def link_or_copy(source: Path, target: Path) -> None:
         target.symlink_to(source.absolute())
 
 
-def write_atomically(path: Path, temporary: str, data: bytes, mode: int, opener: Opener) -> None:
-    """Write and sync the file `temporary` beside `path`, and rename it to `path` durably.
+@contextlib.contextmanager
+def replacing(
+    path: Path, temporary: str, mode: int, opener: Opener, *, inherits_owner: bool = False
+) -> Iterator[int]:
+    """Yield the descriptor of a new file, which durably replaces `path` if the block succeeds.
 
-    On Unix, the file gets the owner of the file that it replaces, or else of the directory.
+    Args:
+        path: The file to create or replace. A link there is replaced, and not followed.
+        temporary: The name of the new file during the block, in the same directory.
+        mode: The mode of the new file.
+        opener: Opens the directory.
+        inherits_owner: Whether, on Unix, the file gets the owner of the file that it replaces, or
+            else of the directory.
     """
-    flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL
-    if sys.platform == "win32":
-        beside = path.with_name(temporary)
+    with contextlib.ExitStack() as stack:
+        flags, beside = os.O_WRONLY | os.O_CREAT | os.O_EXCL, path.with_name(temporary)
+        directory = None
+        if USES_DESCRIPTORS:
+            directory = stack.enter_context(_opened_directory(path.parent, opener))
+            fd = os.open(temporary, flags, mode, dir_fd=directory)
+            stack.callback(_discard_within, directory, temporary)
+        else:
+            fd = open_descriptor(beside, flags, mode)
+            stack.callback(discard, beside)
         try:
-            _write_and_close(open_descriptor(beside, flags, mode), data)
+            if inherits_owner and directory is not None:
+                _inherit_owner(fd, directory, path.name)
+            yield fd
+            sync(fd)  # otherwise, a power failure may leave a truncated file under the final name
+        finally:
+            os.close(fd)
+        if directory is None:
             replace(beside, path)
-        finally:
-            discard(beside)
-        return sync_directory(path.parent, opener)
-    with _opened_directory(path.parent, opener) as directory:
-        try:
-            owner = os.stat(path.name, dir_fd=directory, follow_symlinks=False)
-        except FileNotFoundError:
-            owner = os.fstat(directory)
-        fd = os.open(temporary, flags, mode, dir_fd=directory)
-        try:
-            _write_and_close(fd, data, owner)
+            sync_directory(path.parent, opener)
+        else:
             os.replace(temporary, path.name, src_dir_fd=directory, dst_dir_fd=directory)
-        finally:
-            with contextlib.suppress(FileNotFoundError):
-                os.unlink(temporary, dir_fd=directory)
-        os.fsync(directory)
+            sync(directory)
 
 
-def _write_and_close(fd: int, data: bytes, owner: os.stat_result | None = None) -> None:
-    with open(fd, "wb") as file:
-        if sys.platform != "win32" and owner is not None:
-            with contextlib.suppress(PermissionError):
-                os.fchown(fd, owner.st_uid, owner.st_gid)
-        file.write(data)
-        file.flush()
-        os.fsync(fd)  # otherwise, a power failure may leave an empty file
+def write_atomically(path: Path, temporary: str, data: bytes, mode: int, opener: Opener) -> None:
+    """Give a file this content with `replacing`, and with `inherits_owner`."""
+    with replacing(path, temporary, mode, opener, inherits_owner=True) as fd:
+        written = 0
+        while written < len(data):
+            written += write_at(fd, memoryview(data)[written:], written)
+
+
+def _inherit_owner(fd: int, directory: int, name: str) -> None:
+    assert sys.platform != "win32"
+    try:
+        owner = os.stat(name, dir_fd=directory, follow_symlinks=False)
+    except FileNotFoundError:
+        owner = os.fstat(directory)
+    with contextlib.suppress(PermissionError):
+        os.fchown(fd, owner.st_uid, owner.st_gid)
+
+
+def _discard_within(directory: int, name: str) -> None:
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink(name, dir_fd=directory)
 
 
 def copy_permissions(original: os.stat_result, fd: int) -> None:
@@ -165,7 +199,7 @@ def copy_mode(original: os.stat_result, fd: int) -> None:
     """Give a file the mode of another on Unix, durably. New content never becomes setuid."""
     if sys.platform != "win32":
         os.fchmod(fd, original.st_mode & 0o777)
-        os.fsync(fd)
+        sync(fd)
 
 
 def make_private_directory(path: Path, *, parents: bool = False) -> None:

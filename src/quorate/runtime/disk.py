@@ -121,22 +121,6 @@ class Disk:
         files.sync_directory(path, open_file)
 
 
-def replace_file(path: Path, data: bytes) -> None:
-    """Write a small file of a data directory atomically and durably. Raises OSError."""
-    # Unlike `write_file`, this function uses the same calls as the log, so simulated faults reach
-    # the file. Without either sync, a power loss could bring back the old content. A copied PBFT
-    # replica would then forget that it has voted with other copies, and rejoin the originals.
-    disk, temporary = Disk(), path.with_name(f"new {path.name}")
-    fd = disk.create(temporary)
-    try:
-        write_all(disk, fd, data, 0)
-        disk.sync(fd)
-    finally:
-        os.close(fd)
-    files.replace(temporary, path)
-    disk.sync_directory(path.parent)
-
-
 def write_all(disk: Disk, fd: int, data: bytes | bytearray, offset: int) -> None:
     """Write all of `data` at `offset`."""
     with memoryview(data) as view:

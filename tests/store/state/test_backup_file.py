@@ -8,10 +8,10 @@ from unittest import mock
 
 import pytest
 
+from quorate._platform import files
 from quorate.admin.backup import save_store
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.errors import UsageError
-from quorate.runtime.disk import Disk
 from quorate.store.api.messages import Put
 from quorate.store.state import backup_file
 from quorate.store.state.backup_file import read_backup
@@ -65,7 +65,7 @@ def test_a_backup_of_another_version_is_not_called_damaged(file: Path) -> None:
 def test_a_full_disk_leaves_neither_a_part_of_a_backup_nor_a_part_of_a_folder(
     file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with mock.patch.object(Disk, "sync", side_effect=OSError(errno.ENOSPC, "No space left")):
+    with mock.patch.object(files, "write_at", side_effect=OSError(errno.ENOSPC, "No space left")):
         with pytest.raises(UsageError, match=f"{file.parent}: No space left"):
             save_store(StateMachine(), "orders", file.with_name("another"))
         assert run(["restore", str(file), str(file.with_name("folder"))]) == BAD_ARGUMENTS

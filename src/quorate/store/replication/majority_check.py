@@ -15,10 +15,10 @@ from collections import deque
 from collections.abc import Callable
 from pathlib import Path
 
+from quorate._util.files import write_file
 from quorate.errors import DataLost
 from quorate.kernel import Message, NodeId
 from quorate.runtime import Node
-from quorate.runtime.disk import replace_file
 from quorate.store.api.messages import MemberRole
 from quorate.store.config.files import Config
 from quorate.store.state.state_machine import StateMachine
@@ -122,7 +122,7 @@ class MajorityCheck:
         if not is_confirmed:
             self._is_unconfirmed = True
             with contextlib.suppress(OSError):
-                replace_file(self._directory / UNCONFIRMED_FILE, b"")
+                write_file(self._directory / UNCONFIRMED_FILE, b"")
 
     def on_digests(self, peer: NodeId, message: Digests) -> None:
         """Compare the digests of another replica with all that are known for the same slots."""
@@ -176,7 +176,7 @@ class MajorityCheck:
         self._send(slot)  # so that the others can name this replica
         self._node.transport.flush()
         with contextlib.suppress(OSError):
-            replace_file(self._directory / OUTVOTED_FILE, b"")
+            write_file(self._directory / OUTVOTED_FILE, b"")
         self._node.fail(self._outvoted_error())
 
     def _outvoted_error(self) -> DataLost:

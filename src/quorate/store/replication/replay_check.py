@@ -13,10 +13,9 @@ from pathlib import Path
 from zlib import crc32
 
 from quorate._platform import files
-from quorate._util.files import open_file, read_file
+from quorate._util.files import open_file, read_file, write_file
 from quorate.errors import DataLost, StorageError
 from quorate.kernel import NodeId
-from quorate.runtime.disk import replace_file
 
 DIGEST_FILE = "digest"
 """Holds the latest slot that the replica has applied, with the store's id and digest."""
@@ -80,7 +79,7 @@ class ReplayCheck:
         """Durably drop a record that the log does not reach. Raises StorageError."""
         self.awaited_slot = 0
         try:
-            replace_file(self._path, b"")
+            write_file(self._path, b"")
         except OSError as error:
             raise StorageError(f"cannot write {self._path}: {error.strerror}") from error
 

@@ -68,10 +68,9 @@ class BackupWriter:
         self._write(len(body).to_bytes(LENGTH_BYTES, "big") + body)
 
     def finish(self) -> None:
-        """Add the empty record and the checksum, and sync the file."""
+        """Add the empty record and the checksum."""
         self.add(b"")
         self._write(self._checksum.digest())
-        self._disk.sync(self._fd)
 
     def _write(self, data: bytes) -> None:
         write_all(self._disk, self._fd, data, self._end)
@@ -88,22 +87,14 @@ def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
     Raises:
         UsageError: If the file cannot be written.
     """
-    disk = Disk()
-    temporary = temporary_beside(path)
-    with explain_os_errors(f"cannot write the backup to {path.parent}"):
-        fd = open_file(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL)
-        try:
-            writer = BackupWriter(disk, fd)
-            writer.add(msgspec.msgpack.encode(info))
-            yield writer
-            # Sync before the rename. Otherwise a power failure could leave a truncated file under
-            # the final name, which the operator would take for a backup until a restore failed.
-            writer.finish()
-            files.replace(temporary, path)
-            disk.sync_directory(path.parent)
-        finally:
-            os.close(fd)
-            files.discard(temporary)
+    with (
+        explain_os_errors(f"cannot write the backup to {path.parent}"),
+        files.replacing(path, temporary_beside(path).name, 0o600, open_file) as fd,
+    ):
+        writer = BackupWriter(Disk(), fd)
+        writer.add(msgspec.msgpack.encode(info))
+        yield writer
+        writer.finish()
 
 
 def read_backup(

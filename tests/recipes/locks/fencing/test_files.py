@@ -140,7 +140,7 @@ def test_the_token_is_on_disk_before_the_block_begins(
 ) -> None:
     """Otherwise, a power loss could keep the new holder's data and readmit the old holder."""
     synced: list[bytes] = []
-    monkeypatch.setattr(os, "fsync", lambda descriptor: synced.append(os.pread(descriptor, 99, 0)))
+    monkeypatch.setattr(files.files, "sync", lambda fd: synced.append(os.pread(fd, 99, 0)))
     with fence_file(tmp_path / "report", Held(7)):
         assert list(map(int, synced)) == [7]
 

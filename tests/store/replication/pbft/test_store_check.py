@@ -12,6 +12,7 @@ import pytest
 from msgspec import msgpack
 from msgspec.structs import replace
 
+from quorate._platform import files
 from quorate.errors import StorageError
 from quorate.kernel import Map, Signed
 from quorate.protocols.byzantine.pbft.messages import (
@@ -25,7 +26,6 @@ from quorate.protocols.byzantine.pbft.messages import (
     Tick,
 )
 from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation, Snapshot
-from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.messages import ReplicaRole
 from quorate.store.api.pbft.labels import Stage, StoreHistory, StoreLabel
@@ -422,7 +422,7 @@ def test_the_last_founder_is_a_member_at_once(tmp_path: Path) -> None:
 
 
 def test_a_replica_stops_if_it_cannot_record_its_stage(tmp_path: Path) -> None:
-    with mock.patch.object(Disk, "sync", side_effect=OSError("I/O error")) as sync:
+    with mock.patch.object(files, "sync", side_effect=OSError("I/O error")) as sync:
         replica = replica_at(tmp_path, BLANK, MEMBER, MEMBER, MEMBER)
     assert replica.node.fail.called
     assert replica.replicator.store_check.own == BLANK
@@ -453,9 +453,10 @@ def test_only_a_peer_that_can_never_join_is_called_foreign(
 def test_a_record_is_synced_before_its_rename_and_its_directory_afterwards(tmp_path: Path) -> None:
     synced = []
 
-    def note_sync(_disk: Disk, file: int | Path) -> None:
-        synced.append((file == tmp_path, read_record(tmp_path, has_voted=False).stage))
+    def note_sync(fd: int) -> None:
+        is_directory = os.path.samestat(os.fstat(fd), tmp_path.stat())
+        synced.append((is_directory, read_record(tmp_path, has_voted=False).stage))
 
-    with mock.patch.multiple(Disk, sync=note_sync, sync_directory=note_sync):
+    with mock.patch.object(files, "sync", note_sync):
         StoreRecord(Stage.FORK).write(tmp_path)
     assert synced == [(False, Stage.BLANK), (True, Stage.FORK)]

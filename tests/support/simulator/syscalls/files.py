@@ -13,6 +13,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from quorate._platform import confined_tree
+from quorate._platform import files as platform_files
 from quorate._util import files as safe_files
 from support.simulator.file_objects import file_object, flags_of
 from support.simulator.file_system import File
@@ -101,6 +102,7 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
     # relative to a descriptor, and those would bypass the simulated disk.
     yield safe_files, "is_root", lambda: False
     yield confined_tree, "USES_DESCRIPTORS", False
+    yield platform_files, "USES_DESCRIPTORS", False
     yield os, "open", open_descriptor
     yield os, "truncate", dispatch(simulation, os.truncate, truncate)
     for name in _PATHS:

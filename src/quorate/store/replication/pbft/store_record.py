@@ -7,10 +7,9 @@ from pathlib import Path
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.files import read_file
+from quorate._util.files import read_file, write_file
 from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError
-from quorate.runtime.disk import replace_file
 from quorate.store.api.pbft.labels import Stage, StoreHistory
 
 RECORD_FILE = "store"
@@ -26,7 +25,7 @@ class StoreRecord(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     def write(self, directory: Path) -> None:
         """Replace the file durably. Raises StorageError."""
         try:
-            replace_file(directory / RECORD_FILE, msgspec.json.encode(self))
+            write_file(directory / RECORD_FILE, msgspec.json.encode(self))
         except OSError as error:
             raise StorageError(f"cannot write {directory / RECORD_FILE}: {error}") from error
 
