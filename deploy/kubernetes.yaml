@@ -36,7 +36,10 @@ metadata:
 spec:
   serviceName: quorate
   replicas: 3 # as many as `quorate init` was given: scaling does not change the members
-  podManagementPolicy: Parallel # the first pod cannot become ready alone
+  # With OrderedReady, the cluster could never start, because the first pod cannot become ready
+  # alone. With Parallel, an update restarts a ready pod even while another is down. So run
+  # `quorate doctor` before each change to `template`.
+  podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
     matchLabels: { app.kubernetes.io/name: quorate }
