@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import socket
+import ssl
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate._util.name_cache import has_moved, is_confirmed, remember, resolve, wait_for_lookup
+from quorate._util.net import connect_tcp
+from quorate._util.tls import TlsLayer
 from support.simulator.loop import Loop
 from support.virtual_time import in_virtual_time
+from support.waiting import HANG_S
 
 
 class NameServer:
@@ -61,6 +67,51 @@ async def test_a_withdrawn_address_is_forgotten(
         with pytest.raises(socket.gaierror):
             await resolve("db")
         await wait_for_lookup("db")  # only the result of a lookup that has succeeded is reused
+
+
+@in_virtual_time
+async def test_a_withdrawn_address_serves_only_a_caller_that_verifies_its_peer(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """On Red Hat's systems, an outage of DNS looks like a withdrawal. The address then counts as
+    unconfirmed, and serves all callers again once DNS is back."""
+    server = NameServer(monkeypatch)
+    await resolve("db")
+    server.ip, server.errno = "", socket.EAI_NONAME
+    assert await resolve("db", is_authenticated=True) == ["10.0.0.1"]
+    assert not is_confirmed("db", "10.0.0.1")
+    with pytest.raises(socket.gaierror):
+        await resolve("db")
+    server.ip = "10.0.0.2"
+    assert await resolve("db") == ["10.0.0.2"]
+
+
+@pytest.mark.parametrize("uses_tls", [False, True])
+def test_only_tls_dials_a_withdrawn_address(
+    monkeypatch: pytest.MonkeyPatch, uses_tls: bool
+) -> None:
+    """The server at the former address may be a stranger, which must get no plaintext."""
+
+    async def dial(port: int) -> None:
+        protocol: asyncio.Protocol = asyncio.Protocol()
+        if uses_tls:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            protocol = TlsLayer(protocol, context, "db", on_error=lambda _: None)
+        (await connect_tcp(protocol, ("db", port), HANG_S)).abort()
+
+    async def main(port: int) -> None:
+        found = [(0, 0, 0, "", ("127.0.0.1", 0))]
+        gone = socket.gaierror(socket.EAI_NONAME, "unknown host")
+        monkeypatch.setattr(socket, "getaddrinfo", mock.Mock(side_effect=[found, gone, gone]))
+        await resolve("db")
+        with contextlib.suppress(socket.gaierror):
+            await resolve("db")
+        await wait_for_lookup("db")
+        with contextlib.nullcontext() if uses_tls else pytest.raises(socket.gaierror):
+            await dial(port)
+
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        asyncio.run(main(server.getsockname()[1]))
 
 
 @in_virtual_time

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from typing import Any, cast
 
 from quorate._util.net import connect_tcp
+from quorate._util.tls import TlsLayer
 from quorate.store.api import messages
 from quorate.store.config.addresses import Address
 
@@ -79,7 +80,7 @@ async def relay(
     ended = asyncio.Event()
     upstream = _Upstream(client, lambda _: ended.set(), on_data)
     try:
-        await connect_tcp(upstream, leader)
+        await connect_tcp(upstream, leader, carries_tls=isinstance(client, TlsLayer))
     except (OSError, UnicodeError, RuntimeError):
         client.close()
         return
