@@ -43,6 +43,14 @@ WRAPPERS = (
 )
 """The blocking classes that are constructed from the loop thread and their asyncio twin."""
 
+READS = {
+    *("close", "get", "get_range", "info", "leases", "list", "list_objects", "locks"),
+    *("object_exists", "read", "read_local", "read_tentative", "roles", "runs", "tentative_calls"),
+    *("time_to_live", "tokens", "usage", "wait_committed", "wait_until", "whoami"),
+}
+"""The coroutines that change nothing. If closing the client interrupts any other one, its outcome
+is unknown."""
+
 TRANSLATIONS = {
     r"\(await ((?:[^()\n]|\([^()\n]*\))*)\)(?=\.)": r"\1",
     r"\bawait ": "",
@@ -145,7 +153,7 @@ def _forwarding_statement(method: ast.FunctionDef | ast.AsyncFunctionDef) -> str
     if "property" not in map(ast.unparse, method.decorator_list):
         call += f"({', '.join(arguments)})"
     if isinstance(method, ast.AsyncFunctionDef):
-        call = f"self._loop.call({call})"
+        call = f"self._loop.{'call' if method.name in READS else 'write'}({call})"
     assert method.returns is not None, f"{method.name} needs a return annotation"
     result = _translate(ast.unparse(method.returns)).partition("[")[0]
     if result in WRAPPERS:

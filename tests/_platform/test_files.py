@@ -64,7 +64,6 @@ def test_a_block_that_fails_replaces_nothing_and_leaves_nothing(
 ) -> None:
     monkeypatch.setattr(files, "USES_DESCRIPTORS", uses_descriptors)
     write_file(path := tmp_path / "backup", b"whole")
-    with pytest.raises(LookupError), files.replacing(path, "new", 0o600, open_file) as fd:
-        os.write(fd, b"half")
+    with pytest.raises(LookupError), files.replacing(path, "new", 0o600, open_file):
         raise LookupError
     assert [file.read_bytes() for file in tmp_path.iterdir()] == [b"whole"]

@@ -83,7 +83,7 @@ def test_a_new_asyncio_method_needs_no_other_change(
     assert generated.splitlines()[-3:] == [
         "    def total(self, *names: str, unit: Decimal) -> Decimal:",
         '        """>>> users.total().real"""',
-        "        return self._loop.call(self._async.total(*names, unit=unit))",
+        "        return self._loop.write(self._async.total(*names, unit=unit))",
     ]
 
 

@@ -62,7 +62,7 @@ def test_an_update_that_succeeds_as_the_client_is_closed_is_not_reported_as_fail
 ) -> None:
     with Client(endpoints, timeout=HANG_S) as client, Client(endpoints, timeout=HANG_S) as rival:
         loop = loop_of(client)
-        call = loop.call
+        call = loop.write
 
         def close_after_success(request: Coroutine[Any, Any, Any]) -> Any:
             result = call(request)
@@ -74,7 +74,7 @@ def test_an_update_that_succeeds_as_the_client_is_closed_is_not_reported_as_fail
             rival.compare_and_set("closing", None, "10")
             return number + 1
 
-        monkeypatch.setattr(loop, "call", close_after_success)
+        monkeypatch.setattr(loop, "write", close_after_success)
         assert client.update("closing", add_one, 0) == 11
         rival.delete("closing")
 

@@ -76,7 +76,7 @@ class Lease:
         Raises:
             UsageError: If the lease has already been granted.
         """
-        return self._loop.call(self._async.grant(timeout=timeout))
+        return self._loop.write(self._async.grant(timeout=timeout))
 
     def keep_alive(self, *, timeout: Duration | None = None) -> None:
         """Renew the lease for its full `ttl`.
@@ -87,7 +87,7 @@ class Lease:
         Raises:
             LeaseExpired: If the lease has expired or was revoked.
         """
-        self._loop.call(self._async.keep_alive(timeout=timeout))
+        self._loop.write(self._async.keep_alive(timeout=timeout))
 
     def time_to_live(self, *, timeout: Duration | None = None) -> float | None:
         """Read the lease's remaining time to live from the store.
@@ -119,4 +119,4 @@ class Lease:
             OutcomeUnknown: If the request was sent, but no response arrived in time.
             UsageError: If the lease has not been granted.
         """
-        return self._loop.call(self._async.revoke(timeout=timeout))
+        return self._loop.write(self._async.revoke(timeout=timeout))

@@ -73,7 +73,7 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
             >>> visits.submit(b"5")
             b'5'
         """
-        return self._loop.call(self._async.submit(command))
+        return self._loop.write(self._async.submit(command))
 
     def read(
         self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs

@@ -67,7 +67,7 @@ class Users:
             InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or a
                 permission in `write` begins with `quorate/`.
         """
-        self._loop.call(
+        self._loop.write(
             self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
         )
 
@@ -85,7 +85,7 @@ class Users:
             InvalidArgument: If the role does not exist or is `admin`, or the quota is negative.
             InvalidValue: If the quota is 0.
         """
-        self._loop.call(self._async.set_quota(role, quota_bytes))
+        self._loop.write(self._async.set_quota(role, quota_bytes))
 
     def remove_role(self, name: str) -> bool:
         """Remove a role, and revoke it from its users.
@@ -96,7 +96,7 @@ class Users:
         Returns:
             Whether the role existed.
         """
-        return self._loop.call(self._async.remove_role(name))
+        return self._loop.write(self._async.remove_role(name))
 
     def roles(self) -> builtins.list[Role]:
         """List the roles.
@@ -118,7 +118,7 @@ class Users:
                 would leave no administrator with a permanent token. The error's code is then
                 `Code.LAST_ADMINISTRATOR`.
         """
-        self._loop.call(self._async.set(name, roles=roles))
+        self._loop.write(self._async.set(name, roles=roles))
 
     def remove(self, name: str) -> bool:
         """Remove a user and its tokens, and close its connections.
@@ -132,7 +132,7 @@ class Users:
         Returns:
             Whether the user existed.
         """
-        return self._loop.call(self._async.remove(name))
+        return self._loop.write(self._async.remove(name))
 
     def list(self) -> builtins.list[User]:
         """List the users.
@@ -180,7 +180,7 @@ class Users:
             InvalidArgument: If the lease belongs to a lock, a group or a job, and `force` is false.
                 The error's code is `Code.RESERVED_LEASE`.
         """
-        return self._loop.call(self._async.revoke_lease(id, force=force))
+        return self._loop.write(self._async.revoke_lease(id, force=force))
 
     def create_token(self, user: str, *, ttl: Duration | None = None) -> NewToken:
         """Create another token for a user. Only its hash is sent to the cluster.
@@ -195,7 +195,7 @@ class Users:
         Raises:
             InvalidArgument: If the user does not exist, or `ttl` is not positive.
         """
-        return self._loop.call(self._async.create_token(user, ttl=ttl))
+        return self._loop.write(self._async.create_token(user, ttl=ttl))
 
     def revoke_token(self, id: str) -> bool:
         """Revoke a token, and close the connections and watches that use it.
@@ -206,7 +206,7 @@ class Users:
         Returns:
             Whether the token existed.
         """
-        return self._loop.call(self._async.revoke_token(id))
+        return self._loop.write(self._async.revoke_token(id))
 
     def tokens(self) -> builtins.list[Token]:
         """List the tokens, including expired ones.

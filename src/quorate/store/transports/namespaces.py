@@ -176,6 +176,9 @@ class NamespacedTransport(ClientTransport):
     def is_suspected(self) -> bool:
         return self._transport.is_suspected
 
+    def may_connect(self, waited_s: float) -> bool:
+        return self._transport.may_connect(waited_s)
+
     @property
     def timeout_message(self) -> str:
         return self._transport.timeout_message

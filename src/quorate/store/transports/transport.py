@@ -41,6 +41,9 @@ class ClientTransport(Protocol):
     def is_suspected(self) -> bool:
         """Whether the store has been silent for so long that new writes are held back."""
 
+    def may_connect(self, waited_s: float) -> bool:
+        """Return whether a first connection seems to be under way, after this long without one."""
+
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""

@@ -4,6 +4,8 @@ import asyncio
 import contextlib
 import errno
 import os
+import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +24,7 @@ from quorate.recipes.state_machines.log import (
 )
 from support.client.helpers import spy
 from support.recipes.objects import Site, on_site
+from support.waiting import HANG_S
 
 
 def open_journal(site: Site) -> CallJournal:
@@ -135,3 +138,44 @@ def test_neither_a_closed_nor_a_rejected_directory_keeps_a_descriptor(tmp_path: 
     for call in try_lock.call_args_list:
         with pytest.raises(OSError, match=os.strerror(errno.EBADF)):
             os.fstat(call.args[0])
+
+
+FORKING = """
+import contextlib, os, pathlib, sys
+from quorate import UsageError
+from quorate.recipes.objects.offline.journal import CallJournal
+
+def fork(function):
+    reader, writer = os.pipe()
+    if not (pid := os.fork()):
+        os.read(reader, 1)
+        sys.exit(function())
+    return lambda: (os.write(writer, b"."), os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))[1]
+
+def save_and_die():
+    journal = CallJournal(directory, "bank")
+    journal._write([("INSERT INTO calls VALUES (1, 'deposit', '', '')", ())])
+    os._exit(0)
+
+def try_to_open():
+    with contextlib.suppress(UsageError):
+        CallJournal(directory, "bank")
+        return 0
+    return 7
+
+directory = pathlib.Path(sys.argv[1])
+journal = CallJournal(directory, "bank")
+run_early_child = fork(try_to_open)
+journal.close()
+print(fork(save_and_die)(), run_early_child(), len(CallJournal(directory, "bank").pending))
+"""
+
+
+@pytest.mark.slow
+def test_a_child_neither_uses_nor_closes_a_directory_that_was_open_at_its_fork(
+    tmp_path: Path,
+) -> None:
+    """One child is forked while the directory is open, and another after it was closed. The second
+    saves a call and dies. The first is then refused (7), and its exit must keep that call."""
+    command = [sys.executable, "-c", FORKING, str(tmp_path)]
+    assert subprocess.check_output(command, text=True, timeout=HANG_S).split() == ["0", "7", "1"]

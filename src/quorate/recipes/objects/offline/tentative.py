@@ -65,6 +65,7 @@ DIRECTORIES_FIELD = "$directories"
 BATCH_CALLS = 200
 POLL_S = 0.5
 """How soon a caller that waits for a commit learns of an error."""
+CONNECTION_POLL_S = 0.01
 SAVE_INTERVAL_S = 1.0
 """The interval at which the changes of other processes are saved to the directory, unless a read
 saves them sooner."""
@@ -99,6 +100,7 @@ class TentativeLog:
         self._committer = committer
         self._journal = journal
         self._loop = asyncio.get_running_loop()
+        self._opened_at = self._loop.time()
         self._health = self._log.core.health.indicator(str(self._log))
         self._has_calls = asyncio.Event()
         self._lock = asyncio.Lock()
@@ -146,6 +148,17 @@ class TentativeLog:
                 f"earlier tentative calls of {self._log} are not committed yet: "
                 f"{self._log.core.timeout_message}"
             )
+
+    async def wait_for_first_connection(self) -> None:
+        """Wait while calls are pending, and the client may be just about to reach the store."""
+        # A program that makes one call and exits is faster than its connection. Without this wait,
+        # its calls would pile up in the directory forever, although the store is healthy.
+        core = self._log.core
+        while self._journal.pending and not core.is_connected and self._waiters.error is None:
+            waited_s = self._loop.time() - self._opened_at
+            if waited_s >= self._log.timeout or not core.may_connect(waited_s):
+                return
+            await asyncio.sleep(CONNECTION_POLL_S)
 
     async def wait_committed(self, number: int, wait_s: float | None) -> TentativeCall[Any]:
         """Wait for the final outcome of a call. Raises TimeoutError."""
