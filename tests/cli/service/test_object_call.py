@@ -105,5 +105,5 @@ def test_a_mistake_is_named_and_changes_nothing(quorate: Quorate, farm: Replicat
 @pytest.mark.usefixtures("farm")
 def test_a_mistyped_name_creates_no_object(quorate: Quorate) -> None:
     code, _, error = call(quorate, "Farm.clear", name="fram")
-    assert (code != 0, "fram" in error) == (True, True)
+    assert (code, "fram" in error) == (BAD_ARGUMENTS, True)
     assert "fram" not in quorate("objects")[1]

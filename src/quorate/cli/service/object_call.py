@@ -18,7 +18,10 @@ from quorate.cli.service.failures import fail
 from quorate.cli.service.object_check import import_class
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.errors import BadMessage, QuorateError, UsageError
+from quorate.recipes.objects.maintenance.control import not_found
 from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
+from quorate.recipes.state_machines.log import MachineKeys
+from quorate.store.api.errors import ObjectNotFound
 from quorate.store.config.files import DEFAULT_FOLDER
 
 COMMAND_FAILED = 1
@@ -53,12 +56,12 @@ def call_command(
         definition, command = _import_command(target)
         cls: type[Any] = definition.cls
         args, kwargs = command.parse_arguments(*_split(arguments or []))
-        with (
-            connect(endpoints, timeout, namespace) as client,
-            client.replicated(name, cls, create=False) as opened,
-        ):
+        with connect(endpoints, timeout, namespace) as client:
+            opened = client.replicated(name, cls, create=False)
             try:
                 result = opened.call(command.method, *args, **kwargs)
+            except ObjectNotFound:
+                raise not_found(MachineKeys(name)) from None
             except QuorateError:
                 raise
             except (Exception, SystemExit) as error:
