@@ -247,6 +247,12 @@ def nightly_lock_seeds(session: Session) -> None:
 
 
 @part
+def nightly_shards(session: Session) -> None:
+    """After changing sharded jobs, or a fence. ARGS: the first seed, and the end."""
+    python(session, "-m", "campaigns.seeded_shards", *sized(session, "0", "500"))
+
+
+@part
 def nightly_byzantine(session: Session) -> None:
     """After changing PBFT. QUORATE_BYZANTINE_SEEDS=2000:5000 chooses the seeds."""
     python(session, "-m", "benchmarks.campaigns", "liars")
@@ -514,6 +520,13 @@ def bench_locks(session: Session) -> None:
     script(session, "lock-peers")
     record(session, "locks", "benchmarks/locks.py", *session.posargs)
     record(session, "locks-blocking", "benchmarks/locks.py", "blocking", *session.posargs)
+
+
+@part
+def bench_shards(session: Session) -> None:
+    """After changing sharded jobs or shared locks: the comparison with kazoo."""
+    script(session, "lock-peers")
+    record(session, "shards", "-m", "benchmarks.shards")
 
 
 @part

@@ -175,4 +175,6 @@ def _check_order(promise: str, writes: Iterable[tuple[range, int]]) -> None:
 
 
 if __name__ == "__main__":
-    print(json.dumps(campaign(int(sys.argv[1]), int(sys.argv[2]), scenario), indent=1))
+    result = campaign(int(sys.argv[1]), int(sys.argv[2]), scenario)
+    print(json.dumps(result, indent=1))
+    sys.exit(bool(result["failures"]))

@@ -147,6 +147,26 @@ def test_a_job_that_is_being_retried_shows_its_attempt_and_its_error(
         expect(row).to_contain_text("ConnectionError: the warehouse is down")
 
 
+def test_a_sharded_job_is_one_row_with_its_owners_as_details(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    @root.sharded("indexer", shards=4, ttl=HANG_S)
+    def index(run: Any) -> None:
+        if run.shard != 3:
+            run.sleep(3600)
+
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job^=indexer]")
+        expect(row).to_contain_text("3 of 4 running")
+        row.get_by_role("button", name="indexer").click()
+        owners = page.locator("#jobs .details table").first.locator("tbody tr")
+        expect(owners).to_have_text([re.compile(r":\d+running30-2"), re.compile(r":\d+idle13")])
+        row.get_by_role("button", name="Pause").click()
+        expect(row.locator(".badge")).to_have_text(["paused"])
+        expect(row).to_contain_text("0 of 4 running")
+
+
 def test_a_user_who_cannot_see_the_workers_is_told_so(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:

@@ -50,6 +50,7 @@ urlpatterns = [path("admin/", admin.site.urls)]
 """
 TESTS = """
 import io
+import urllib.parse
 from unittest import mock
 
 from msgspec.structs import replace
@@ -108,6 +109,17 @@ class Pages(TestCase):
         for text in "attempt 3 of 8 failed", "OSError: &lt;full&gt;", "workers unknown":
             self.assertContains(page, text)
         self.assertNotContains(page, "idle")
+
+    def test_a_sharded_job_is_one_row_and_its_page_lists_the_owners(self):
+        owner = quorate.Holder("web1", 7, 0.0)
+        shards = [quorate.ShardStatus(shard=number, holder=owner) for number in range(3)]
+        job = replace(client.jobs.list()[0], shards=(*shards, quorate.ShardStatus(shard=3)))
+        with mock.patch.object(quorate.Jobs, "list", return_value=[job]):
+            browser = self.log_in("view_job")
+            self.assertContains(browser.get(LIST), "4 shards", count=1)
+            page = browser.get(f"{LIST}{urllib.parse.quote(quote(NAME))}/change/")
+        for text in "web1:7", "0-2", "no owner":
+            self.assertContains(page, text)
 
     def test_a_change_needs_post_a_csrf_token_and_a_known_action(self):
         forger = self.log_in("change_job", enforce_csrf_checks=True)
@@ -203,7 +215,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.essential
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
-    assert "Ran 11 tests" in manage(tmp_path, "test")
+    assert "Ran 12 tests" in manage(tmp_path, "test")
 
 
 def test_an_operator_runs_pauses_and_resumes_jobs(
