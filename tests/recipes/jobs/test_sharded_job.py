@@ -4,16 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import re
+from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
 from quorate import (
     AsyncClient,
+    Client,
     HealthReason,
     InvalidType,
     InvalidValue,
+    JobKind,
+    LocalCluster,
     LockLost,
     RunOutcome,
     ShardRun,
@@ -22,12 +28,13 @@ from quorate import (
 from quorate.cli.service.jobs import _job_row
 from quorate.client.async_client import core_of
 from quorate.recipes.jobs.sharded_job import ShardedJob
+from quorate.recipes.jobs.state import Definition
 from quorate.recipes.jobs.summary import summarize
 from quorate.recipes.locks.fencing.tokens import layout_in
 from quorate.store.api import messages
 from support.recipes.jobs.shards import JOB, Fleet
 from support.simulator import World, simulate
-from support.waiting import eventually
+from support.waiting import HANG_S, eventually, wait_until
 
 SETTLED_S = 5.0
 """A new worker asks for shards after 2 s. The rest is a margin."""
@@ -245,7 +252,7 @@ async def test_a_shard_looks_for_another_number_after_it_has_got_its_lock(world:
 
 
 @simulate(seeds=1)
-async def test_all_shards_share_one_layout_which_rises_with_the_number_and_with_the_store(
+async def test_all_shards_share_one_layout_which_rises_with_the_number_the_store_and_a_pause(
     world: World,
 ) -> None:
     fleet = Fleet(world)
@@ -267,6 +274,13 @@ async def test_all_shards_share_one_layout_which_rises_with_the_number_and_with_
     await fleet.operator.break_lock("indexer/shards-3/0")  # as after the fence has rejected it
     await note_layout(3)
     assert layouts[0] == layouts[1] < layouts[2] < layouts[3] - 10**12
+    await fleet.operator.jobs.pause(JOB)
+    await eventually(lambda: not fleet.running)
+    async with fleet.operator.lock(JOB) as maintenance:  # it may pass a fence with this token
+        token = maintenance.token
+    await fleet.operator.jobs.resume(JOB)
+    await note_layout(3)
+    assert layouts[-1] > token
 
 
 @simulate(seeds=1)
@@ -330,3 +344,41 @@ def test_a_sharded_job_that_cannot_work_is_rejected_when_it_is_defined(
 ) -> None:
     with pytest.raises(error):
         AsyncClient("127.0.0.1:1").sharded(name, shards=shards)(function)
+
+
+def test_a_worker_that_ignores_the_field_shards_does_not_take_the_job_for_its_singleton() -> None:
+    """That is what a worker of Quorate 0.1.0 does, during a deployment that introduces shards."""
+    as_read = msgspec.structs.replace(Definition.sharded(4), shards=0)
+    assert as_read != Definition(JobKind.SINGLETON)
+
+
+@pytest.mark.slow
+def test_a_role_needs_the_job_and_the_names_below_it(tmp_path: Path) -> None:
+    """With only the job's name, a worker is told what it lacks, and a viewer does not see 0."""
+    with (
+        LocalCluster(tmp_path, nodes=1, port=0, secure=True) as cluster,
+        cluster.client(timeout=HANG_S) as root,
+        contextlib.ExitStack() as clients,
+    ):
+
+        def worker(user: str, *patterns: str) -> Client:
+            root.users.set_role(user, lock=patterns)
+            root.users.set(user, roles=[user])
+            secret = root.users.create_token(user).secret
+            where = re.sub("//.*@", f"//{secret}@", cluster.connection_string)
+            client = clients.enter_context(Client(where, timeout=HANG_S))
+            client.sharded(JOB, shards=2, ttl=HANG_S)(lambda run: run.sleep(3600))
+            client.start()
+            return client
+
+        narrow = worker("narrow", JOB)
+        wait_until(lambda: "indexer/*" in str(narrow.health().problems))
+        wide = worker("wide", JOB, f"{JOB}/*")
+        wait_until(
+            lambda: [summarize(job).progress for job in wide.jobs.list()] == ["2 of 2 running"]
+        )
+        summary = summarize(narrow.jobs.list()[0])
+        assert ([label.text for label in summary.labels], summary.progress) == (
+            ["workers unknown"],
+            "",
+        )

@@ -27,6 +27,7 @@ from quorate.recipes.jobs.state import JobState
 from quorate.recipes.jobs.status import RunRecord
 from quorate.recipes.jobs.supervisor import supervise
 from quorate.recipes.jobs.worker import Worker
+from quorate.store.api.errors import PermissionDenied
 from quorate.store.api.values import prefix_end
 from quorate.store.transports.watch import WatchBuffer
 
@@ -79,7 +80,11 @@ class ShardedJob:
     async def _follow_queues(self) -> None:
         prefix = self._queues.prefix
         with self._worker.spec.lock.core.watching(prefix, prefix_end(prefix)) as watch:
-            self._queues.apply(await watch.next())
+            try:
+                self._queues.apply(await watch.next())
+            except PermissionDenied as error:
+                pattern = f"{self._worker.spec.name}/*"
+                raise PermissionDenied(f"{error}; the shards need --lock {pattern!r}") from None
             await first_of(self._keep_reading(watch), self._keep_steering())
 
     async def _keep_reading(self, watch: WatchBuffer) -> None:
