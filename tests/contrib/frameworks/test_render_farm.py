@@ -38,7 +38,7 @@ def farm(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
 
 def test_the_tutorial_shows_the_files_of_the_example() -> None:
     tutorial = (ROOT / "docs/tutorials/render-farm.md").read_text()
-    for name in ("farm.py", "agent.py", "web.py"):
+    for name in ("farm.py", "agent.py", "service.py"):
         assert (FARM / name).read_text() in tutorial
 
 
@@ -127,10 +127,10 @@ def test_the_web_service_applies_the_quota_and_the_rate_limit(project: Project) 
             return error.code
 
     shutil.copytree(FARM, project.folder, dirs_exist_ok=True)
-    source = project.folder / "web.py"
+    source = project.folder / "service.py"
     source.write_text(source.read_text().replace("ttl=60", "ttl=3600"))  # for a slow machine
     port = free_port(1)
-    server = project.start(f"-m uvicorn web:app --port {port}")
+    server = project.start(f"-m uvicorn service:app --port {port}")
     wait_until(lambda: "Uvicorn running" in server.output)
     responses = [submit("ada", key) for key in range(32)]
     assert (len(set(responses[:20])), responses[20:]) == (20, 10 * [409] + 2 * [429])
