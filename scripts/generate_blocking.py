@@ -44,8 +44,8 @@ WRAPPERS = (
 """The blocking classes that are constructed from the loop thread and their asyncio twin."""
 
 READS = {
-    *("close", "get", "get_range", "info", "leases", "list", "list_objects", "locks"),
-    *("object_exists", "read", "read_local", "read_tentative", "roles", "runs", "tentative_calls"),
+    *("close", "count", "get", "info", "leases", "list", "list_objects", "locks", "object_exists"),
+    *("range", "read", "read_local", "read_tentative", "roles", "runs", "tentative_calls"),
     *("time_to_live", "tokens", "usage", "wait_committed", "wait_until", "whoami"),
 }
 """The coroutines that change nothing. If closing the client interrupts any other one, its outcome
