@@ -249,6 +249,44 @@ def test_a_first_write_through_the_driver_is_part_of_the_transaction(
     assert accounts.moved() == (3, 2)
 
 
+def test_an_abort_undoes_a_statement_that_asyncpg_has_prepared_before_the_block(
+    accounts: Accounts, coordinator: Coordinator
+) -> None:
+    async def main() -> None:
+        async with async_engines(accounts, "asyncpg") as (one, _), one.connect() as here:
+            raw = (await here.get_raw_connection()).driver_connection
+            withdraw = await raw.prepare(WITHDRAW.format("$1"))
+            for execute in lambda: withdraw.fetch(0), lambda: withdraw.executemany([(0,), (1,)]):
+                with contextlib.suppress(LookupError):
+                    async with coordinator.transaction() as tx:
+                        tx.enlist(here)
+                        await execute()
+                        raise LookupError
+            assert accounts.moved() == (0, 0)
+            await withdraw.fetch(0)  # outside a block, asyncpg commits at once
+
+    asyncio.run(main())
+    assert accounts.moved() == (1, 0)
+
+
+@pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
+def test_a_connection_that_returns_to_its_pool_unused_leaves_the_transaction(
+    accounts: Accounts, coordinator: Coordinator, driver: str
+) -> None:
+    """The pool hands the same connection out again, for work outside the transaction."""
+
+    async def main() -> None:
+        async with async_engines(accounts, driver) as (one, _), coordinator.transaction() as tx:
+            async with one.connect() as unused:
+                tx.enlist(unused)
+            async with one.begin() as other:
+                await other.exec_driver_sql(WITHDRAW.format(0))
+            assert accounts.moved() == (1, 0)
+        assert tx.outcome is Outcome.COMMITTED
+
+    asyncio.run(main())
+
+
 def test_a_plain_asyncpg_connection_is_told_to_use_sqlalchemy(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:

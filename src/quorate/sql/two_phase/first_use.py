@@ -53,10 +53,14 @@ def before_first_use(connection: Any, hook: Hook) -> Callable[[], None]:
     cls = connection.__class__
     connection.__class__ = _hooked_class(cls, names)  # asyncpg's instances accept no attributes
     _hooks[id(connection)] = hook
+    if "asyncpg" in packages:  # a statement that was prepared earlier bypasses the connection
+        connection._protocol = _Proxy(connection._protocol, hook)
 
     def restore() -> None:
         connection.__class__ = cls
-        _hooks.pop(id(connection), None)
+        del _hooks[id(connection)]
+        if isinstance(protocol := getattr(connection, "_protocol", None), _Proxy):
+            connection._protocol = protocol.original
 
     return restore
 
@@ -76,26 +80,27 @@ class _HookedLock:
         self._lock.release()
 
 
-class _HookedTransaction:
-    """Stands in for a transaction of asyncpg, which becomes a savepoint once the hook has run."""
+class _Proxy:
+    """Stands in for asyncpg's protocol, or for its transaction, which so becomes a savepoint."""
 
-    def __init__(self, transaction: Any, hook: Hook) -> None:
-        self._transaction = transaction
+    def __init__(self, original: Any, hook: Hook) -> None:
+        self.original = original
         self._hook = hook
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self._transaction, name)
+        if name in ("bind_execute", "bind_execute_many", "start"):
+            return functools.partial(self._call, name)
+        return getattr(self.original, name)
 
-    async def start(self) -> None:
+    async def _call(self, name: str, *args: Any, **kwargs: Any) -> Any:
         await self._hook()
-        await self._transaction.start()
+        return await getattr(self.original, name)(*args, **kwargs)
 
     async def __aenter__(self) -> None:
-        await self._hook()
-        await self._transaction.__aenter__()
+        await self._call("__aenter__")
 
     async def __aexit__(self, *error: object) -> None:
-        await self._transaction.__aexit__(*error)
+        await self.original.__aexit__(*error)
 
 
 @functools.cache
@@ -108,8 +113,8 @@ def _hooked_class(cls: Any, names: tuple[str, ...]) -> type:
 
         return method
 
-    def transaction(connection: Any, **options: Any) -> _HookedTransaction:
-        return _HookedTransaction(cls.transaction(connection, **options), _hooks[id(connection)])
+    def transaction(connection: Any, **options: Any) -> _Proxy:
+        return _Proxy(cls.transaction(connection, **options), _hooks[id(connection)])
 
     members: dict[str, Any] = {name: hooked(name) for name in names}
     if hasattr(cls, "transaction"):
