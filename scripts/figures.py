@@ -1,6 +1,7 @@
 """Draws the pictures of the README: `python scripts/figures.py [NAME…]`.
 
-The pictures are committed, so that the README shows them anywhere.
+The pictures are committed, so that the README shows them anywhere. The screenshots come from
+`dashboard_picture.py` and `playground_picture.py`.
 """
 
 from __future__ import annotations
@@ -9,11 +10,9 @@ import io
 import os
 import re
 import select
-import shutil
 import subprocess
 import sys
 import tempfile
-import threading
 from collections.abc import Callable
 from html import escape
 from pathlib import Path
@@ -21,7 +20,6 @@ from typing import Any, NamedTuple
 
 import matplotlib.pyplot as plt
 from matplotlib.axes import Axes
-from playwright.sync_api import sync_playwright
 
 from docsite import DOCS, ROOT
 from docsite.diagrams import FONT, sequence, standalone
@@ -30,8 +28,6 @@ from quorate.kernel import Header
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
-from quorate.workbench.playground.api import Playground
-from quorate.workbench.playground.server import PlaygroundServer
 
 BLUE = "#4f6bed"
 GREY = "#7d8590"
@@ -183,41 +179,12 @@ def _plot_lock_latency(axes: Axes) -> None:
     axes.set_title("Acquire and release a lock\n(less is better)", fontsize=10)
 
 
-def playground() -> bytes:
-    """The playground, while a proposer that was overtaken sends its value in vain."""
-    with PlaygroundServer(Playground()) as server, sync_playwright() as playwright:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        browser = playwright.chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--no-sandbox"]
-        )
-        page = browser.new_page(viewport={"width": 1440, "height": 900})
-        page.goto(server.url)
-        rows = page.locator("#messages li")
-        links = ("p1 → a1", "p1 → a2", "a1 → p1", "a2 → p1", "p2 → a2", "p1 → a1", "p1 → a2")
-        buttons = [rows.filter(has_text=link).first.get_by_text("Deliver") for link in links]
-        buttons.append(page.locator("article[aria-label=a3]").get_by_text("Crash"))
-        for button in buttons:
-            button.click()
-            page.wait_for_selector("body[aria-busy=false]")
-        page.locator("#nodes").evaluate("nodes => nodes.scrollTo(0, 0)")
-        page.mouse.move(0, 0)
-        picture = page.screenshot(animations="disabled")
-        browser.close()
-        server.shutdown()
-    return picture
-
-
-PICTURES: dict[str, Callable[[], str | bytes]] = {
+PICTURES: dict[str, Callable[[], str]] = {
     "tickets": tickets,
     "benchmark": benchmark,
     "counterexample": counterexample,
-    "playground": playground,
 }
 
 if __name__ == "__main__":
     for name in sys.argv[1:] or PICTURES:
-        picture = PICTURES[name]()
-        if isinstance(picture, bytes):
-            (DOCS / "assets" / f"{name}.png").write_bytes(picture)
-        else:
-            (DOCS / "assets" / f"{name}.svg").write_text(picture)
+        (DOCS / "assets" / f"{name}.svg").write_text(PICTURES[name]())

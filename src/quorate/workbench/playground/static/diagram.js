@@ -18,7 +18,7 @@ export function drawDiagram(state, at, goTo) {
   const x = (lane) => 6 + (lane + 0.5) * step;
   view.style.setProperty("--lane", `${step}px`);
   view.style.setProperty("--lanes", `${12 + step * state.nodes.length}px`);
-  const isNarrow = state.nodes.some((node) => 7.5 * node.name.length > step);
+  const isNarrow = state.nodes.some((node) => 8 * node.name.length + 4 > step);
   $("#lanes").replaceChildren(...state.nodes.map((node) => html("b", { class: isNarrow && "upright" }, node.name)));
 
   const first = Math.max(0, at - ROWS_MAX + 50);
