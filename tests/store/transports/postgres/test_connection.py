@@ -41,7 +41,9 @@ def test_a_request_fails_if_the_connection_is_lost_while_it_is_being_sent(url: P
             with duplicate_socket(opened) as same:
                 same.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 4_096)
                 same.sendall(b"Q\0\0\0\x17SELECT pg_sleep(5)\0")  # so the server stops reading
-                sending = asyncio.create_task(opened.execute("SELECT $1::bytea", bytes(1 << 20)))
+                sending = asyncio.create_task(
+                    opened.execute([("SELECT $1::bytea", [bytes(1 << 20)])])
+                )
                 await asyncio.sleep(0)
                 same.shutdown(socket.SHUT_RDWR)
             asyncio.get_running_loop().set_exception_handler(lambda *_: sending.cancel())

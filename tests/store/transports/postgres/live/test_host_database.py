@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
+import psycopg
 import pytest
 
 from quorate import Client, OutcomeUnknown, Unavailable
@@ -20,6 +21,7 @@ from quorate.store.transports.kinds import find_target
 from quorate.store.transports.postgres import connection, schema, snapshots, sql_table
 from quorate.store.transports.postgres.abandoned_sessions import SESSIONS_MAX
 from quorate.store.transports.postgres.sql_table import open_table
+from quorate.store.transports.postgres.table import Append
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.prerequisites import program
 from support.servers.footprint import bounded_footprint
@@ -139,6 +141,53 @@ def test_a_client_that_stops_reading_holds_neither_a_lock_nor_a_snapshot(
 
     with mock.patch.object(connection, "SILENCE_S", HANG_S):
         asyncio.run(main())
+
+
+@pytest.mark.parametrize("ending", ["lock timeout", "pg_cancel_backend", "pg_terminate_backend"])
+def test_a_write_that_fails_leaves_no_value_in_the_log(
+    server: Postgres, database: Database, ending: str
+) -> None:
+    """Maintenance locks the tables. By default, the server logs each statement that fails."""
+    secret = b"sk_live_sesame"
+    waiting = f"{OF_ROLE} AND wait_event_type = 'Lock'"
+    logged = len(server.output)
+    with Client(role_url(database), timeout=HANG_S) as client, ThreadPoolExecutor(1) as pool:
+        client.get("created")
+        with database.connect() as blocker:
+            blocker.execute(f"LOCK {TABLES}")
+            writing = pool.submit(client.put, "api-key", secret)
+            if ending != "lock timeout":
+                wait_until(lambda: database.sql(f"SELECT {ending}(pid) {waiting}"))
+            wait_until(lambda: "quorate_append" in server.output[logged:])
+        writing.result()
+    assert secret.decode() not in server.output
+    assert secret.hex() not in server.output
+
+
+def test_a_client_that_is_paused_within_a_write_holds_no_lock(database: Database) -> None:
+    """The server gets each beginning of the request in turn, and then waits for the rest."""
+
+    async def request_of_a_write(table: sql_table.SqlTable) -> list[connection.Statement]:
+        head = (await table.exchange(0)).head
+        assert head is not None
+        with mock.patch.object(table.connection, "execute", wraps=table.connection.execute) as spy:
+            assert (await table.exchange(0, Append(b"entry", head.epoch))).appended
+        (call,) = spy.call_args_list  # one round trip
+        return list(call.args[0])
+
+    async def main() -> list[connection.Statement]:
+        url = PostgresUrl.parse(role_url(database))
+        with contextlib.closing(await open_table(url, False)) as table:
+            return await request_of_a_write(table)
+
+    with database.connect(autocommit=True) as paused:
+        locks = (
+            f"SELECT 1 FROM pg_locks WHERE pid = {paused.info.backend_pid} "
+            "AND (locktype = 'advisory' OR relation::regclass::text LIKE '%quorate%')"
+        )
+        for text, parameters in asyncio.run(main()):
+            psycopg.RawCursor(paused).execute(text, parameters)
+            assert not database.sql(locks), text
 
 
 def test_dumps_of_the_primary_and_of_a_standby_succeed_during_writes(
