@@ -64,3 +64,10 @@ def test_other_projects_and_named_folders_are_left_alone(
     """Quorate edits a file of the user only where its own default would cause a leak."""
     assert not hide_from_hatch(project(tmp_path, backend) / folder)
     assert not (tmp_path / ".gitignore").exists()
+
+
+def test_an_anchored_line_covers_only_the_store_at_its_own_path(tmp_path: Path) -> None:
+    """The project ignores the store in its top directory, but not one in `src`."""
+    (project(tmp_path) / ".gitignore").write_text("/.quorate/\n")
+    assert not hide_from_hatch(tmp_path / ".quorate")
+    assert hide_from_hatch(tmp_path / "src/.quorate")

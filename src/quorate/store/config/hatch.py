@@ -20,12 +20,14 @@ def hide_from_hatch(folder: Path) -> str:
     file = _ignore_file_of_hatch(folder.parent) if folder.name == NAME else None
     if file is None:
         return ""
+    anchored = f"/{folder.relative_to(file.parent).as_posix()}"
+    patterns = {os.fsencode(pattern) for pattern in (NAME, f"**/{NAME}", anchored)}
     reason = "because hatch would otherwise put its data into a source distribution"
     try:
         with file.open("a+b") as ignored:
             ignored.seek(0)
             text = ignored.read()
-            if NAME.encode() in (line.strip().removesuffix(b"/") for line in text.splitlines()):
+            if patterns.intersection(line.strip().removesuffix(b"/") for line in text.splitlines()):
                 return ""
             ignored.write(b"%s%s/\n" % (b"\n" if text[-1:].strip(b"\n") else b"", NAME.encode()))
     except OSError as error:
