@@ -279,12 +279,14 @@ def test_a_file_must_contain_a_json_object(tmp_path: Path) -> None:
 
 
 def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) -> None:
-    value = '{"z":[1.0,1e400,-0.0,0.10000000000000000001],"a":123456789012345678901234567890,"é":1}'
+    value = '{"z":[1.0,1e300,-0.0,0.10000000000000000001],"a":123456789012345678901234567890,"é":1}'
     file = tmp_path / "bank.json"
-    file.write_bytes(encode_export(replace(EXPORT, state={"balances": Raw(value.encode())})))
+    schema = StoredSchema(["Bank"], [], Schema({"balances": ["Any"]}))
+    state = {"balances": Raw(value.encode())}
+    file.write_bytes(encode_export(replace(EXPORT, state=state, schema=schema)))
     export = read_export(file)
     assert isinstance(export, ObjectExport)
-    assert export.all_fields() == {"$schema": SCHEMA.encode(), "balances": value.encode()}
+    assert export.all_fields() == {"$schema": schema.encode(), "balances": value.encode()}
 
 
 @pytest.mark.parametrize(
@@ -310,4 +312,12 @@ def test_a_mistake_in_a_file_is_explained(tmp_path: Path, old: str, new: str, wh
     file = tmp_path / "bank.json"
     file.write_text(encode_export(EXPORT).decode().replace(old, new))
     with pytest.raises(UsageError, match=why):
+        read_export(file)
+
+
+def test_a_value_that_does_not_fit_the_schema_is_rejected(tmp_path: Path) -> None:
+    """Every running program would fail on a balance that is text."""
+    file = tmp_path / "bank.json"
+    file.write_bytes(encode_export(replace(EXPORT, state={"balances": Raw(b'{"a":"1"}')})))
+    with pytest.raises(UsageError, match=r"balances\['a'\] must be int"):
         read_export(file)

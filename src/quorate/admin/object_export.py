@@ -18,6 +18,7 @@ from quorate._util.input_limits import EXPORT_BYTES_MAX, EXPORT_DEPTH_MAX, check
 from quorate._util.progress import OnProgress, no_progress
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
+from quorate.recipes.codec.schema_check import check_fields
 from quorate.recipes.objects.calls.idempotency import INDEX_FIELD
 from quorate.recipes.objects.commit.transactions import INTERNAL_PREFIX
 from quorate.recipes.objects.maintenance.control import contents_of
@@ -75,6 +76,9 @@ class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
                 raise BadMessage(
                     f'the keys of "state" must be fields of "schema", got {name!r:.60}'
                 )
+        # One value that does not fit would stop every program that uses the object.
+        if self.schema is not None:
+            check_fields(self.schema.types, _compact(self.state))
         for name, value in self.internal.items():
             is_internal = name.startswith(INTERNAL_PREFIX) and name != SCHEMA_FIELD
             opening_bracket = b"[" if name == INDEX_FIELD else b"{"

@@ -210,7 +210,8 @@ def _read_manifest(data: bytes) -> None:
 
 
 def _read_result(data: bytes) -> None:
-    result = idempotency._first_result("key", cast("Any", SimpleNamespace(name="add")), data)
+    first = idempotency.decode_record("key", data)
+    result = idempotency._first_result("key", cast("Any", SimpleNamespace(name="add")), 1, first)
     outcomes.decode_result(Codec(Any, "the result"), result)
 
 

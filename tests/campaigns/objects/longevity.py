@@ -77,7 +77,7 @@ def _migrate(where: str, is_killed: bool) -> None:
 
     async def run() -> None:
         async with client, ledger:
-            await ledger.read(lambda _: None)
+            await ledger.call(Ledger.open, range(0))  # the first call commits the migration
 
     client = AsyncClient(where)
     ledger = client.replicated("ledger", migrated(Ledger, to_cents))
@@ -150,7 +150,7 @@ async def day(client: AsyncClient, hours: int, calls_per_minute: int) -> list[in
     began_at, minute, peaks = time.time(), 0, [0] * hours
     clock = types.SimpleNamespace(time=lambda: began_at + 60 * minute)
     with mock.patch.object(idempotency, "time", clock):
-        async with client.replicated("shop", Room) as shop:
+        async with client.replicated("shop", Room, idempotency_ttl=600) as shop:
             for minute in range(60 * hours):
                 keys = (uuid.uuid4() for _ in range(calls_per_minute))
                 await asyncio.gather(*(shop.call_idempotent(key, Room.move, "a") for key in keys))

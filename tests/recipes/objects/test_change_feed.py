@@ -160,8 +160,9 @@ async def test_a_migration_ends_the_stream_of_an_old_release(site: Site) -> None
         data["balances"]["a"] *= 2
 
     _, old = await following(site)
-    new = (await site.open(migrated(Bank, double))).changes()
-    assert (await anext(new)).state.balances == {"a": 2}
+    new = await site.open(migrated(Bank, double))
+    assert (await anext(new.changes())).state.balances == {"a": 2}
+    await deposit(new)
     with pytest.raises(quorate.IncompatibleVersion):
         await anext(old)
 

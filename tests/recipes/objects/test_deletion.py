@@ -209,11 +209,10 @@ def room_with_a_time() -> Any:
 
 @on_site
 async def test_a_full_store_accepts_a_deletion_although_a_write_is_due(site: Site) -> None:
-    """The store has no room for the new field, which a read would have to store first."""
+    """The store has no room for the new field, which a false condition would store."""
     room = await guest(site, room_with_a_time())
     await fill_store(site)
-    with pytest.raises(quorate.StoreFull):
-        await room.read(lambda state: state.seen_at)
+    assert await room.read(lambda state: state.seen_at) > 0
     assert not await room.delete(when=lambda state: state.seen_at < 0)
     assert await room.delete(when=lambda state: state.seen_at > 0)
     assert await site.count() == 0

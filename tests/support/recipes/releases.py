@@ -11,11 +11,13 @@ from typing import Any
 import quorate
 from quorate.admin.field_removal import delete_fields
 from quorate.recipes.codec.schema_changes import Migration
-from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
+from quorate.recipes.codec.schema_check import check_fields
+from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import ObjectTransaction, new_version
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, decode_schema
 from support.recipes.documents import commit
 
 
@@ -71,16 +73,22 @@ class SharedObject:
             if writes := workspace.writes()[0]:
                 transaction = ObjectTransaction(new_version(), workspace.reads, writes)
                 assert commit(self.document, transaction)
+                self._check_import()
+
+    def _check_import(self) -> None:
+        """Assert that an import accepts whatever any sequence of releases has stored."""
+        if (schema := self.document.json(SCHEMA_FIELD)) is not None:
+            names = Workspace(self.document).names()
+            fields = {name: self.document.json(name) or b"" for name in names}
+            check_fields(decode_schema(schema).types, fields)
 
     def update(self, kind: type, function: Callable[[Any], Any]) -> None:
         """Replace the field `value` by a function's result for it."""
         self.call(kind, lambda state: setattr(state, "value", function(state.value)))
 
     def read(self, kind: type, function: Callable[[Any], Any] = lambda state: state.value) -> Any:
-        try:
-            return self._runner(kind).read(self.document, function, (), {})
-        except WriteNeeded:
-            return self.call(kind, function)
+        runner = self._runner(kind)
+        return runner.read(runner.migrated(self.document), function, (), {})
 
     def remove_fields(self, kind: type) -> None:
         """Delete the fields that a class lacks, as `quorate objects remove-fields` does."""

@@ -183,8 +183,8 @@ def import_command(
     The import is atomic, and your programs can keep running.
 
     If the object has changed since the export, nothing is imported without --force. If the object
-    does not exist, it is created. The command does not know your class, so it cannot check that
-    edited values have the right types.
+    does not exist, it is created. Each value must fit the schema in the file, or nothing is
+    imported.
 
     To import a damaged object, or a state machine that has changed, the command deletes it and then
     creates it from the file. Programs must then open it again.

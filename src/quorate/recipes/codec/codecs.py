@@ -98,6 +98,14 @@ class Codec:
         except _LOAD_ERRORS as error:
             raise _bad_message(self.path(key), error) from None
 
+    def check(self, data: bytes, context: Context) -> None:
+        """Raise BadMessage unless the data can be decoded, and its value could be stored again."""
+        self.decode(data, context)
+        if _TOO_MANY_DIGITS in data.translate(_DIGITS_AS_ZEROS) and (
+            found := _find_unwritable(from_json(data))
+        ):
+            raise _bad_message(self._name, found)
+
     def path(self, key: Any) -> str:
         """Return what error messages call the value with this key."""
         return self._name if key is NO_KEY else f"{self._name}[{key!r:.40}]"

@@ -184,6 +184,8 @@ class Waiters:
         old = [waiter for _, waiter in self._tasks.values() if not waiter.done()]
         self._tasks = {}
         await self.open()
+        await self._writer.call(Exports.run, lambda state: None)  # commits the migration
+        await asyncio.sleep(1)
         assert old
         for waiter in old:
             assert isinstance(waiter.exception(), quorate.IncompatibleVersion)

@@ -42,6 +42,14 @@ class CarelessBank(Bank):
             raise ValueError("too little money")
 
 
+async def only_winner(calls: Any) -> int:
+    """Run calls with one key and different arguments. All but one must be rejected."""
+    results = await asyncio.gather(*calls, return_exceptions=True)
+    (winner,) = [result for result in results if not isinstance(result, quorate.InvalidValue)]
+    assert isinstance(winner, int)
+    return winner
+
+
 async def pay(bank: Any, key: str = "key") -> int:
     return await bank.call_idempotent(key, Bank.deposit, "a", 1)
 
@@ -92,13 +100,13 @@ async def test_concurrent_duplicates_take_effect_once(site: Site) -> None:
         bank.call_idempotent("key", Bank.deposit, str(amount), amount)
         for amount, bank in enumerate(banks * 2, 1)
     )
-    (amount,) = set(await asyncio.gather(*calls))
+    amount = await only_winner(calls)
     assert await banks[0].read(lambda bank: bank.balances) == {"a": 1, str(amount): amount}
 
 
 @on_site
-async def test_a_key_lasts_ten_to_fifteen_minutes_and_is_then_deleted(site: Site) -> None:
-    bank = await site.open()
+async def test_a_key_outlasts_its_time_by_up_to_half_and_is_then_deleted(site: Site) -> None:
+    bank = await site.open(idempotency_ttl=600)
     set_clock(site, NOON - 1)
     await pay(bank)
     set_clock(site, NOON - 1 + 600)
@@ -161,7 +169,7 @@ async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> N
 def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record() -> None:
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
-        return idempotency.call_once(runner, 600, workspace, "key", command, ("a", 1), {})
+        return idempotency.call_once(runner, 600, workspace, "key", command, 0, ("a", 1), {})
 
     state, definition = Document(), definition_of(Bank)
     runner = Runner("bank", definition)
@@ -205,4 +213,38 @@ async def test_concurrent_duplicates_with_different_retentions_take_effect_once(
         bank.call_idempotent("key", Bank.deposit, str(amount), amount)
         for amount, bank in banks.items()
     )
-    assert len(set(await asyncio.gather(*calls))) == 1
+    await only_winner(calls)
+
+
+@on_site
+async def test_a_key_lasts_a_day_by_default(site: Site) -> None:
+    """A key from just before the end of a period has the shortest life."""
+    bank = await site.open()
+    midnight = NOON - NOON % 86_400
+    for time, balance_after in (-1, 1), (86_399, 1), (86_402, 2):
+        set_clock(site, midnight + time)
+        assert await pay(bank) == balance_after
+
+
+@on_site
+async def test_a_key_is_rejected_with_other_arguments(site: Site) -> None:
+    """A retry may name its arguments, but another account or amount is another request."""
+    bank = await site.open()
+    assert await pay(bank) == await bank.call_idempotent("key", Bank.deposit, "a", amount=1) == 1
+    for arguments in ("b", 1), ("a", 2):
+        with pytest.raises(quorate.InvalidValue, match="'key'"):
+            await bank.call_idempotent("key", Bank.deposit, *arguments)
+    assert await site.state() == {"balances": {"a": 1}}
+
+
+@on_site
+async def test_a_key_of_an_earlier_release_matches_any_arguments(site: Site) -> None:
+    """The release 0.1.0 has stored no digest, and a retry across the upgrade must still work."""
+    bank = await site.open()
+
+    def store_key(workspace: Workspace) -> None:
+        workspace.set_field("$keys", b"[9000000000]")
+        workspace.set_item("$keys/9000000000", "key", b'["deposit",7,{}]')
+
+    await copy_of(bank)._commit(store_key)
+    assert await pay(bank) == 7

@@ -58,6 +58,7 @@ async def test_each_migration_commits_once_and_old_code_gets_a_clear_error(site:
     one, other = [await site.open(migrated(Ledger, to_cents)) for _ in range(2)]
     assert await old.read(balance) == 1
     assert await asyncio.gather(one.read(cents), other.read(cents)) == [100, 100]
+    assert await asyncio.gather(one.call(Ledger.add, 0), other.call(Ledger.add, 0)) == [100, 100]
     for work in (old.read(balance), deposit(old), site.open()):
         with pytest.raises(IncompatibleVersion, match=r"to_cents.*upgrade"):
             await work
@@ -88,7 +89,7 @@ async def test_a_call_from_before_a_migration_cannot_commit_after_it(site: Site)
     site.intercept_once(MachineLog, "append", delayed(1))
     call = deposit(old)
     await asyncio.sleep(0.1)
-    assert await new.read(balance) == 1
+    assert await new.call(Bank.deposit, "a", 0) == 1
     with pytest.raises(IncompatibleVersion):
         await call
     assert await new.read(balance) == 1
@@ -102,10 +103,10 @@ async def test_a_migration_runs_again_for_a_field_that_is_added_in_the_meantime(
     old, new = await site.open(NewerBank), await site.open(migrated(NewerBank, shout))
     await deposit(await site.open())
     site.intercept_once(MachineLog, "append", delayed(1))
-    read = asyncio.create_task(new.read(balance))
+    call = asyncio.create_task(new.call(Bank.deposit, "a", 0))
     await asyncio.sleep(0.1)
     await old.call(NewerBank.set_motto, "save")
-    await read
+    await call
     assert (await site.state())["motto"] == "SAVE"
 
 
@@ -203,3 +204,33 @@ def test_an_unrelated_migration_does_not_hide_a_rename(is_nested: bool) -> None:
     old, new = (shop(kind, kind()) if is_nested else kind for kind in kinds)
     with pytest.raises(IncompatibleVersion, match="renamed_fields"):
         SharedObject(old).call(migrated(new, change_nothing))
+
+
+@on_site
+async def test_a_read_migrates_a_private_copy_once_for_each_state(site: Site) -> None:
+    """A script on a branch reads in every way, while the running release goes on depositing."""
+    runs = []
+
+    def counted(data: dict[str, Any]) -> None:
+        runs.append(to_cents(data))
+
+    old = await site.open()
+    await deposit(old)
+    await asyncio.sleep(1)
+    new = await site.open(kind := migrated(Ledger, counted))
+    revision, changes = (await site.client.info()).revision, new.changes()
+    assert [await new.read(cents), await new.read_local(cents)] == [100, 100]
+    assert await new.wait_until(cents) == (await anext(changes)).state.cents["a"] == 100
+    assert (len(runs), (await site.client.info()).revision) == (1, revision)
+
+    waiting = asyncio.create_task(new.wait_until(lambda ledger: cents(ledger) == 200))
+    await asyncio.sleep(1)
+    assert await deposit(old) == 2
+    assert await waiting
+    assert ((await anext(changes)).state.cents, len(runs)) == ({"a": 200}, 2)
+
+    # The first call commits the migration. The stream starts over, and then has changes again.
+    await (await site.open(kind)).call(Ledger.add, 1)
+    assert (await anext(changes)).state.cents == {"a": 201}
+    await new.call(Ledger.add, 1)
+    assert (await anext(changes)).items == {"cents": {"a": 202}}

@@ -78,8 +78,6 @@ def test_a_read_that_changes_the_state_is_undone(change: Callable[[Script], Any]
     for _ in range(2):
         with pytest.raises(UsageError, match="undone"):
             reader.read(state, change, (), {})
-    with pytest.raises(UsageError, match="undone"):
-        reader.write_and_read(Workspace(state), change, (), {})
     assert reader.read(state, lambda it: it, (), {}) == Script(notes=[LARGE], items={"a": [1]})
 
 
@@ -143,11 +141,16 @@ async def test_a_stored_default_outlives_a_change_of_the_default(site: Site) -> 
 
 
 @on_site
-async def test_a_default_that_varies_is_stored_before_it_is_shown(site: Site) -> None:
+async def test_a_default_that_varies_is_stored_by_the_first_call(site: Site) -> None:
+    """A read stores nothing. The call stores the value that its process has already shown."""
     await (await site.open(release(count=(int, int)))).call(Script.run, repr)
     kind = release(count=(int, int), id=(UUID, uuid4))
     one, other = await site.open(kind), await site.open(kind)
-    assert await one.read_local(repr) == await other.read(repr) == await one.read(repr)
+    shown = await one.read_local(repr)
+    assert await one.read(repr) == shown
+    assert await site.state() == {"count": 0}
+    await one.call(Script.run, repr)
+    assert await other.read(repr) == shown
 
 
 @on_site

@@ -13,6 +13,7 @@ from typing import Any
 
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import (
+    WHOLE_OBJECT,
     FieldRead,
     ObjectTransaction,
     read_footprint,
@@ -42,6 +43,10 @@ class ConditionReads:
         self._unused = {
             field.stored_name for name, field in definition.fields.items() if name not in used
         }
+
+    def depend_on_everything(self) -> None:
+        """Let every transaction count as a change, for a condition that does not use `source`."""
+        self.source.names()
 
     def used(self) -> dict[str, FieldRead]:
         """Return the reads on which the result of the condition depends."""
@@ -97,6 +102,8 @@ class ConditionIndex:
 
     def on_commit(self, transaction: ObjectTransaction) -> None:
         """Mark the conditions that have read something that a transaction has written."""
+        for reads in self._readers.get(WHOLE_OBJECT, {}).get(None, ()):
+            reads.may_have_changed = True
         for name, keys in write_footprint(transaction.writes).items():
             by_key = self._readers.get(name, {})
             for key in by_key if keys is None else (None, *keys):

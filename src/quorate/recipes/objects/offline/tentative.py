@@ -40,7 +40,7 @@ from quorate._util.tasks import first_of
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue, QuorateError, StorageError, UsageError
 from quorate.recipes.codec import Codec
-from quorate.recipes.objects.calls.runner import Runner, WriteNeeded
+from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
@@ -130,9 +130,7 @@ class TentativeLog:
         try:
             async with self._lock:
                 state = await self._tentative_state()
-                with contextlib.suppress(WriteNeeded):
-                    return self._runner.read(state, function, args, kwargs)
-                return self._runner.write_and_read(state, function, args, kwargs)
+                return self._runner.read(state, function, args, kwargs)
         finally:
             await self._journal.flush()
 
