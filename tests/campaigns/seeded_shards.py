@@ -30,6 +30,7 @@ from typing import Any
 import quorate
 from campaigns.seeded_jobs import campaign
 from quorate import AsyncClient, Fenced, ServiceError, ShardRun
+from quorate._util.tasks import TaskSet
 from quorate.recipes.locks.fencing.tokens import layout_in
 from support.recipes.simulated_stores import ETCD_API, SimulatedStore, simulated_store
 from support.simulator import World
@@ -70,6 +71,7 @@ class Indexer:
         self._where = where
         self._database = database
         self._workers: list[AsyncClient] = []
+        self._writes = TaskSet()
 
     async def serve(self, shards: int) -> None:
         async with AsyncClient(self._where, timeout=3) as client:
@@ -112,9 +114,16 @@ class Indexer:
 
     async def _keep_writing(self, client: AsyncClient, run: ShardRun) -> None:
         value = json.dumps([run.shard, run.shards, run.token])
-        while self._world.now < TROUBLE_S + TTL_S:
-            with contextlib.suppress(ServiceError, quorate.LockLost), run.fenced():
+
+        async def write_after(delay_s: float) -> None:
+            await asyncio.sleep(delay_s)
+            with contextlib.suppress(ServiceError, quorate.LockLost):
                 await client.put(f"written/{random.getrandbits(64)}", value)
+
+        while self._world.now < TROUBLE_S + TTL_S:
+            # The task inherits the fence. It may outlive the call, like a thread that was paused.
+            with contextlib.suppress(quorate.LockLost), run.fenced():
+                self._writes.spawn(write_after(random.choice((0, 0, 5))))
             await asyncio.sleep(random.uniform(0, 3))
 
 

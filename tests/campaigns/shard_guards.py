@@ -35,10 +35,10 @@ GUARDS = {
         (shard, "LockSpec", lambda spec: lambda *arguments: spec(*arguments, permits=2)), "owners"
     ),
     "another number of shards waits for the former": by_seed(
-        (shard_locks, "Range", lambda real: lambda *_, limit: real(b"x", b"y")), "owners", seed=9
+        (shard_locks, "Range", lambda real: lambda *_, limit: real(b"x", b"y")), "owners", seed=25
     ),
     "a write in fenced() depends on the lock of the shard": by_seed(
-        (ShardRun, "fenced", replaced_by(lambda run: contextlib.nullcontext())), "fenced", seed=2
+        (ShardRun, "fenced", replaced_by(lambda run: contextlib.nullcontext())), "fenced"
     ),
     "the layout's token rises with each new number": by_seed(
         (JobState, "begin_layout", with_one_layout), "SQL", seed=1
