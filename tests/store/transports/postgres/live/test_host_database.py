@@ -190,6 +190,21 @@ def test_a_client_that_is_paused_within_a_write_holds_no_lock(database: Database
             assert not database.sql(locks), text
 
 
+def test_a_cursor_that_a_failed_commit_has_left_does_not_stop_a_write(database: Database) -> None:
+    """Behind a pooler, the commit may have been another client's. The entry is appended once."""
+
+    async def main() -> None:
+        url = PostgresUrl.parse(role_url(database))
+        with contextlib.closing(await open_table(url, False)) as table:
+            head = (await table.exchange(0)).head
+            assert head is not None
+            await table.connection.execute("DECLARE quorate_call CURSOR WITH HOLD FOR SELECT 0")
+            tail = await table.exchange(head.slot, Append(b"entry", head.epoch))
+            assert (tail.appended, len(tail.rows)) == (head.slot + 1, 1)
+
+    asyncio.run(main())
+
+
 def test_dumps_of_the_primary_and_of_a_standby_succeed_during_writes(
     server: Postgres, database: Database
 ) -> None:
