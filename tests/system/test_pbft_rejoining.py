@@ -136,6 +136,20 @@ async def test_one_view_change_follows_a_crash_long_after_a_replica_left_alone(
     assert replica(site, "n2").view == 1
 
 
+@on_site
+async def test_a_view_starts_with_a_replica_that_lags_by_several_windows(site: PbftSite) -> None:
+    """n4 returns just as the primary crashes. Its view change counts once it has caught up."""
+    await site.create_store(PRODUCTION)
+    site.world.host("n4").crash()
+    async with AsyncClient(site.members) as client:
+        for _ in range(40):
+            await client.put("key", "value")
+        site.world.host("n1").crash()
+        site.world.host("n4").restart()
+        await client.put("key", "later")
+    assert replica(site, "n2").view == 1
+
+
 # Restored clusters, in which an empty disk may also be at its first start.
 
 

@@ -69,6 +69,8 @@ PARTS = {
         (
             "store/replication/pbft",
             "store/replication/test_memory_limit.py",
+            "system/test_pbft_rejoining.py",
+            "system/test_pbft_scopes.py",
             "system/test_pbft_volumes.py",
             "system/test_wrong_state.py",
         ),
