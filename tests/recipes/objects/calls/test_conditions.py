@@ -170,7 +170,7 @@ class Waiters:
         await self._start_missing()
 
     async def _migrate(self) -> None:
-        """Let the waiters of a new release migrate the object, which locks the old ones out."""
+        """Start the waiters of a new release, and commit its migration, which ends the old ones."""
 
         def raise_level(data: dict[str, Any]) -> None:
             data["level"] += 1
@@ -184,7 +184,7 @@ class Waiters:
         old = [waiter for _, waiter in self._tasks.values() if not waiter.done()]
         self._tasks = {}
         await self.open()
-        await self._writer.call(Exports.run, lambda state: None)  # commits the migration
+        assert not await self._writer.delete(when=lambda state: False)  # commits the migration
         await asyncio.sleep(1)
         assert old
         for waiter in old:
