@@ -10,7 +10,9 @@ import pytest
 
 import quorate
 from quorate import ObjectChange
+from quorate.recipes.codec import Codec
 from quorate.recipes.objects import change_feed
+from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit.transactions import (
     DeleteField,
     ObjectTransaction,
@@ -20,6 +22,7 @@ from quorate.recipes.objects.commit.transactions import (
     new_version,
 )
 from quorate.recipes.state_machines.follower import MachineFollower
+from support.client.helpers import spy
 from support.recipes.bank import Bank
 from support.recipes.object_faults import (
     NewerBank,
@@ -301,3 +304,16 @@ async def test_an_object_that_an_older_release_creates_is_migrated_for_the_strea
     await anext(changes)
     await deposit(await site.open())
     assert balance((await anext(changes)).state) == 100
+
+
+@on_site
+async def test_the_first_change_decodes_each_item_once_and_copies_nothing(site: Site) -> None:
+    """The state has 100 notes and a title."""
+    notes = dict.fromkeys(range(100), "text")
+    board = await site.open(Board)
+    await board.call(Board.edit, [], notes, "title")
+    with spy(Codec, "decode") as decoded, spy(instance, "deepcopy") as copied:
+        async with board.changes() as changes:
+            first = await anext(changes)
+    assert (first.state, type(first.state.notes)) == (Board(notes, "title"), dict)
+    assert (decoded.call_count, copied.call_count) == (101, 0)
