@@ -108,3 +108,15 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
     assert not {"quorate.kernel", "quorate.server", "django", "numpy", "click"} & loaded
+
+
+def test_a_client_loads_only_its_own_kind_of_store() -> None:
+    """Nor does an object without `offline_directory` load SQLite."""
+    loaded = modules_after(
+        "import dataclasses, quorate\n"
+        "Empty = dataclasses.make_dataclass('Empty', [('count', int, 0)])\n"
+        "quorate.Client('127.0.0.1:1').replicated('name', Empty)"
+    )
+    kinds = "etcd", "pbft", "postgres.target", "native.embedded", "native.folder"
+    assert "quorate.recipes.objects.object_copy" in loaded
+    assert not {"sqlite3", "tomllib", *(f"quorate.store.transports.{it}" for it in kinds)} & loaded

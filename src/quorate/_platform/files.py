@@ -10,7 +10,6 @@ import contextlib
 import errno
 import mmap
 import os
-import shutil
 import stat
 import sys
 import time
@@ -118,6 +117,8 @@ def _retry_while_in_use(change: Callable[[], None]) -> None:
 def link_or_copy(source: Path, target: Path) -> None:
     """Make the content of `source` readable at `target`."""
     if sys.platform == "win32":  # a symbolic link needs a privilege
+        import shutil  # it loads all libraries for compression
+
         shutil.copyfile(source, target)
     else:
         target.symlink_to(source.absolute())

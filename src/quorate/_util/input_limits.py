@@ -34,14 +34,19 @@ TOML_DEPTH_MAX = 12
 
 CHUNK_BYTES = 1 << 20
 
+# Every client imports this module and few use these patterns, so `re` compiles them on demand.
 _STRING = r'"(?:[^"\\]++|\\.)*+"?'
-_NEXT_BRACKET = re.compile(rf'(?:[^"\[\]{{}}]++|{_STRING})*+(?:([\[{{])|[\]}}]|\Z)', re.DOTALL)
-_TOML_TEXT = re.compile(
-    rf'''"""(?:[^"\\]++|\\.|"(?!""))*+"{{0,5}}|\'\'\'(?:[^']++|'(?!\'\'))*+'{{0,5}}'''
-    rf"|{_STRING}|'[^']*+'?|#[^\n]*+",
-    re.DOTALL,
+_NEXT_BRACKET = rf'(?s)(?:[^"\[\]{{}}]++|{_STRING})*+(?:([\[{{])|[\]}}]|\Z)'
+_TOML_TEXT = "(?s)" + "|".join(
+    (
+        r'"""(?:[^"\\]++|\\.|"(?!""))*+"{0,5}',
+        r"'{3}(?:[^']++|'(?!'{2}))*+'{0,5}",
+        _STRING,
+        r"'[^']*+'?",
+        r"#[^\n]*+",
+    )
 )
-_LONG_KEY = re.compile(rf"\.(?:[\w \t-]*+\.){{{TOML_DEPTH_MAX - 1}}}")
+_LONG_KEY = rf"\.(?:[\w \t-]*+\.){{{TOML_DEPTH_MAX - 1}}}"
 
 
 def read_at_most(stream: IO[bytes] | io.BufferedIOBase, bytes_max: int) -> bytes:
@@ -77,7 +82,7 @@ def check_json_depth(text: str | bytes, depth_max: int, start: int = 0) -> None:
             return
         text = text.decode("latin-1")  # brackets and quotes are the same bytes as in UTF-8
     depth = 0
-    for bracket in _NEXT_BRACKET.finditer(text, start):
+    for bracket in re.compile(_NEXT_BRACKET).finditer(text, start):
         depth += 1 if bracket[1] else -1
         if depth > depth_max:
             raise too_deep(depth_max)
@@ -87,8 +92,8 @@ def check_json_depth(text: str | bytes, depth_max: int, start: int = 0) -> None:
 
 def check_toml_depth(text: str) -> None:
     """Raise ValueError if a TOML document has too many levels of brackets, or parts in a key."""
-    bare = _TOML_TEXT.sub("x", text)  # without strings and comments
+    bare = re.sub(_TOML_TEXT, "x", text)  # without strings and comments
     levels = accumulate(1 if bracket in "[{" else -1 for bracket in re.findall(r"[][{}]", bare))
     # The time and the memory that tomllib needs for a key grow with the square of its parts.
-    if max(levels, default=0) > TOML_DEPTH_MAX or _LONG_KEY.search(bare):
+    if max(levels, default=0) > TOML_DEPTH_MAX or re.search(_LONG_KEY, bare):
         raise too_deep(TOML_DEPTH_MAX)

@@ -46,7 +46,6 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-import tomllib
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any, Literal, TypeVar
@@ -421,6 +420,8 @@ def load_members(path: Path) -> Members:
 def _read(
     path: Path | None, cls: type[ConfigT], environ: Mapping[str, str] | None = None
 ) -> ConfigT:
+    import tomllib  # most clients read no TOML
+
     with explain_os_errors(f"cannot read {path}"):
         content = read_file(path) if path else b""
     try:
