@@ -691,6 +691,12 @@ def bench_outbox(session: Session) -> None:
 
 
 @part
+def bench_growth(session: Session) -> None:
+    """After adding a feature, or changing how one reads, lists or copies. ARGS names scenarios."""
+    record(session, "growth", "-m", "benchmarks.growth", *session.posargs)
+
+
+@part
 def bench_commit(session: Session) -> None:
     """After changing two-phase commit."""
     record(session, "commit", "benchmarks/commit.py", *session.posargs)

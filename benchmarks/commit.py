@@ -23,7 +23,7 @@ from typing import Any, NamedTuple
 
 import quorate
 import quorate.sql
-from benchmarks.machine import describe_machine
+from benchmarks.machine import cpu_s, describe_machine
 from support.servers.mariadb import MariaDB
 from support.servers.postgres import Postgres
 from support.servers.server import Database, Server
@@ -85,16 +85,6 @@ def atomic_commit(coordinator: quorate.sql.Coordinator, customer: Customer) -> N
         tx.enlist(customer.postgres)
         tx.enlist(customer.mariadb)
         customer.move_money()
-
-
-def cpu_s(pid: int) -> float:
-    """The processor time of the living threads of a process and its descendants."""
-    total = 0.0
-    for task in Path(f"/proc/{pid}/task").glob("*"):
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            total += int((task / "schedstat").read_text().split()[0]) / 1e9
-            total += sum(cpu_s(int(child)) for child in (task / "children").read_text().split())
-    return total
 
 
 def run_round(

@@ -1,5 +1,6 @@
-"""A description of the machine on which figures are measured."""
+"""A description of the machine on which figures are measured, and the time of its processes."""
 
+import contextlib
 import platform
 from pathlib import Path
 
@@ -10,3 +11,13 @@ def describe_machine() -> str:
     models = [line.partition(":")[2].strip() for line in lines if line.startswith("model name")]
     name = models[0] if models else platform.processor()
     return f"{len(models)} × {name}, Python {platform.python_version()}, {platform.system()}"
+
+
+def cpu_s(pid: int) -> float:
+    """The processor time of the living threads of a process and its descendants."""
+    total = 0.0
+    for task in Path(f"/proc/{pid}/task").glob("*"):
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            total += int((task / "schedstat").read_text().split()[0]) / 1e9
+            total += sum(cpu_s(int(child)) for child in (task / "children").read_text().split())
+    return total

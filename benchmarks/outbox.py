@@ -23,8 +23,7 @@ from typing import Any
 
 import quorate
 import quorate.sql
-from benchmarks.commit import cpu_s
-from benchmarks.machine import describe_machine
+from benchmarks.machine import cpu_s, describe_machine
 from benchmarks.speed.distant_cluster import DelayingProxy
 from quorate.sql.connection import adapt
 from quorate.sql.outbox.schema import SCHEDULED
