@@ -118,10 +118,10 @@ async def atomic_commit(bench: Bench, n: int) -> None:
             for _ in range(n):
                 transfer(customer)
     with bench.row("10n files and a row"), coordinator.transaction() as transaction:
-        transaction.enlist(customer.postgres).execute("UPDATE accounts SET balance = 0")
         staged = transaction.enlist(files)
         for number in range(10 * n):
             staged.write(f"file {number}", b"content")
+        transaction.enlist(customer.postgres).execute("UPDATE accounts SET balance = 0")
 
 
 @scenario(30, Interface.DJANGO)
