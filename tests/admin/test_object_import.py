@@ -295,7 +295,7 @@ def test_a_file_keeps_the_text_of_numbers_and_the_order_of_keys(tmp_path: Path) 
         ('"a": 1', '"a": 1,', r"line \d+"),
         ('"a": 1', '"a": 1, "a": 2', "'a' occurs twice"),
         ('"a": 1', '"a": NaN', "malformed"),
-        pytest.param('"a": 1', '"a": ' + "[" * 100_000, "recursion|overflow", id="nested"),
+        pytest.param('"a": 1', '"a": ' + "[" * 100_000, "400 levels", id="nested"),
         ('"format": 1,', "", "not a file of"),
         ('"format": 1', '"format": 2', "must be 1, got 2"),
         ('"state"', '"sate"', "unknown field `sate`"),
