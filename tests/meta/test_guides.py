@@ -43,6 +43,7 @@ VARIES = (
     (re.compile(r"/(folder|quorate)-\w+\?"), "/#?"),
     (re.compile(r"\(\S+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
+    (re.compile(r"(?<=as of revision )\d{4,}"), "#"),  # a restore raises it by the clock
     (re.compile(r'(?<="seconds": )[\d.]+'), "#"),
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds?), .*"), r"\1"),  # random results
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),
