@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import compileall
 import json
 import os
 import subprocess
@@ -59,15 +60,15 @@ def main() -> None:
     if unknown := set(options.names) - SCENARIOS.keys():
         parser.error(f"unknown scenario {min(unknown)!r}; choose from {', '.join(SCENARIOS)}")
 
+    source = (options.source or ROOT / "src").resolve()
+    compileall.compile_dir(source, quiet=2)  # or the first rows would include the compilation
     rows, failed = [], []
     for scenario in [SCENARIOS[name] for name in options.names or SCENARIOS]:
         print(f"{scenario.name}, n = {scenario.size:,}", file=sys.stderr)
         for interface in scenario.interfaces:
             if options.through in (None, interface):
                 try:
-                    found = rows_of(
-                        scenario, interface, options.source and options.source.resolve()
-                    )
+                    found = rows_of(scenario, interface, source)
                 except subprocess.CalledProcessError:
                     failed.append(f"{scenario.name} through {interface}")
                     continue
