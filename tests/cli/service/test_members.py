@@ -74,27 +74,50 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     assert ("stop it" in capsys.readouterr().err) is ("n1" in roles)
 
 
-def test_a_voter_is_replaced_while_the_copies_of_a_byzantine_cluster_wait(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("roles", "is_replaced"),
+    [
+        ("primary backup backup", True),
+        ("primary backup joining", False),
+        ("backup backup joining", False),
+        ("primary backup backup backup backup joining", True),
+        ("primary backup backup backup joining joining", False),
+        # These are moves. No write depends on a single disk, so the copies need not wait for n1's.
+        ("joining joining joining", True),
+        ("joining joining joining joining joining backup", True),
+    ],
+)
+def test_a_byzantine_replica_is_replaced_only_if_the_others_can_readmit_it(
+    roles: str,
+    is_replaced: bool,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
 ) -> None:
-    """With PBFT, no write depends on a single disk, so the other three need not wait for n1's."""
-    hosts = {f"n{number}": f"n{number}:7001" for number in range(1, 5)}
+    """`roles` are those of the replicas after n1. A new disk needs three of four replicas that
+    vote, or five of seven."""
+    others = {f"n{number}": role for number, role in enumerate(roles.split(), 2)}
+    hosts = {node: f"{node}:7001" for node in ("n1", *others)}
     assert run(["init", *hosts.values(), "--protocol", "pbft", "--dir", str(tmp_path)]) == 0
-    (tmp_path / "n1").mkdir()
-    (tmp_path / "n1/000000000001.wal").touch()
+    log = tmp_path / "n1/000000000001.wal"
+    log.parent.mkdir()
+    log.touch()
     voters = dict.fromkeys(hosts, "voter")
     reports = {
-        node: Report(node, "c", "joining", "", "", 1, 1, 1, 1, 0, hosts, members=voters)
-        for node in ("n2", "n3", "n4")
+        node: Report(node, "c", role, "", "", 1, 1, 1, 1, 0, hosts, members=voters)
+        for node, role in others.items()
     }
     monkeypatch.setattr(
         "quorate.cli.service.members.reports_by_node", AsyncMock(return_value=reports)
     )
-    assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
+    code = run(["member", "replace", "n1", "--dir", str(tmp_path)])
+    assert code == (0 if is_replaced else BAD_ARGUMENTS)
+    assert log.exists() is not is_replaced
+    assert ("as joining" in capsys.readouterr().err) is not is_replaced
 
 
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
-def test_replacing_a_pbft_replica_names_the_recovery(
+def test_replacing_a_pbft_replica_warns_of_a_second_replacement(
     protocol: str,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -110,7 +133,7 @@ def test_replacing_a_pbft_replica_names_the_recovery(
     survivor = Report("n2", "c", "backup", "", "", 1, 1, 1, 1, 0, {})
     monkeypatch.setattr("quorate.cli.service.members._check_replaceable", lambda *_: survivor)
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
-    assert ("`quorate recover n1`" in capsys.readouterr().out) == (protocol == "pbft")
+    assert ("replace no other disk" in capsys.readouterr().out) == (protocol == "pbft")
 
 
 def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
