@@ -230,7 +230,7 @@ def test_deleting_and_importing_an_object_are_written(tmp_path: Path, protocol: 
         quorate("objects", "import", name, file, "--force")
         quorate("objects", "delete", name, "--yes")
         quorate("objects", "import", name, file)
-        quorate("del", "--prefix", "", "--yes")
+        quorate("del", "--prefix", "quorate/", "--yes")
         expected = ["object.imported", "object.deleted"] * 2
         wait_until(lambda: len(events(cluster, "n1", name=name)) >= len(expected))
         assert [

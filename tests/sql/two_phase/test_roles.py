@@ -66,7 +66,7 @@ NOTHING, COMMITTED = (0, False, 0), (1, True, 0)
 @pytest.fixture
 def shop(postgres_server: Postgres, store: LocalCluster, tmp_path: Path) -> Iterator[Shop]:
     with Client(store.endpoints, timeout=HANG_S) as client, contextlib.ExitStack() as stack:
-        client.delete_range(prefix="")
+        client.delete_range(prefix="quorate/")
         yield Shop(postgres_server, client, tmp_path, stack)
 
 

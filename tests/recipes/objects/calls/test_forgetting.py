@@ -1,6 +1,7 @@
 """Keys with the default retention make way if the store is short of room, and no other keys do."""
 
 import asyncio
+import math
 from dataclasses import dataclass
 from typing import Any
 
@@ -8,6 +9,8 @@ import pytest
 
 import quorate
 from quorate import AsyncClient, HealthReason
+from quorate.recipes.objects.calls.forgetting import Allowance
+from quorate.store.api.results import Space
 from support.recipes.objects import Site, on_site
 
 QUOTA_BYTES = 600_000
@@ -96,3 +99,10 @@ async def test_the_oldest_keys_go_first_and_only_if_room_is_short(site: Site) ->
         await sell(till, share)
         await asyncio.sleep(30)
         assert [await sell(till, "old"), await sell(till, "young")] == sales
+
+
+def test_a_snapshot_in_progress_is_no_shortage() -> None:
+    """Of a quota of 100, an object uses 60 of the 90 that are taken. Only its state counts."""
+    space = Space("", used_share=0.9, size_bytes=60, free_bytes=10)
+    assert Allowance.within(space, state_bytes=20).retention_s == math.inf
+    assert Allowance.within(space, state_bytes=60).retention_s < 3600

@@ -29,7 +29,7 @@ RETENTION_MIN_S = 600.0
 SHORT_SHARE = 0.75
 SHORTEST_SHARE = 0.95
 """Between these two shares of the quota, the retention falls from a day to RETENTION_MIN_S."""
-ROOM_SHARE = 1 / 4
+ROOM_SHARE = 1 / 5
 """The keys of one object may use this share of the room that the other data leaves. While an object
 stores a snapshot, the store also has its former snapshot, and a log of about the same size."""
 SLACK = 1.125
@@ -43,9 +43,14 @@ class Allowance(NamedTuple):
     size_bytes: float
 
     @classmethod
-    def within(cls, space: Space) -> Allowance:
-        """Return the allowance of the object whose keys `space` describes."""
-        step = min(max((space.used_share - SHORT_SHARE) / (SHORTEST_SHARE - SHORT_SHARE), 0), 1)
+    def within(cls, space: Space, state_bytes: int) -> Allowance:
+        """Return the allowance of an object, given its keys in the store and its state's size."""
+        share = space.used_share
+        # The object's log and its former snapshot are about to be freed. If they counted, a look at
+        # the store during a snapshot would cost nearly all keys.
+        if space.free_bytes > 0:
+            share -= (1 - share) * max(space.size_bytes - state_bytes, 0) / space.free_bytes
+        step = min(max((share - SHORT_SHARE) / (SHORTEST_SHARE - SHORT_SHARE), 0), 1)
         retention_s = DEFAULT_RETENTION_S * (RETENTION_MIN_S / DEFAULT_RETENTION_S) ** step
         room_bytes = max(space.free_bytes, 0) + space.size_bytes
         # Without any shortage, a table that outlives the day is left to expire as a whole.
