@@ -47,6 +47,10 @@ def replica(site: PbftSite, name: str) -> Any:
     return site.servers[name][site.mounted[name]].node.actor
 
 
+def problem(site: PbftSite, name: str) -> str:
+    return site.servers[name][site.mounted[name]].replicator.quorum_problem()
+
+
 @on_site
 async def test_a_faulty_primary_cannot_undo_a_write_with_an_empty_disk(site: PbftSite) -> None:
     """n1 leaves n4 out of a write. n3 then loses its disk, and n1 returns to its state from before
@@ -115,6 +119,24 @@ async def test_status_names_the_replica_whose_claim_is_missing(site: PbftSite) -
     await asyncio.sleep(2)
     warnings = (await cluster_status(target_of(site))).warnings
     assert any(re.search("n3 .* waiting for n4 ", warning) for warning in warnings)
+
+
+@on_site
+async def test_a_second_disk_during_a_rejoin_gets_the_remedy(site: PbftSite) -> None:
+    """n4 loses its disk while n3 still abstains. Waiting cannot help, so neither may advise it.
+    Both vote again once n4 is back on its former disk."""
+    site.store_id = await site.create_store(PRODUCTION)
+    site.mount(["n3"], Volume.NONE)
+    while site.label("n3").stage is not Stage.LEARNER:
+        await asyncio.sleep(0.001)
+    assert "no quorum" not in problem(site, "n3")
+    site.mount(["n4"], Volume.NONE)
+    await asyncio.sleep(3)
+    for name in ("n3", "n4"):
+        assert re.match("no quorum can form: n3, n4 .* original directories", problem(site, name))
+    site.mount(["n4"], PRODUCTION)
+    await asyncio.sleep(SETTLE_S)
+    assert problem(site, "n3") == problem(site, "n4") == ""
 
 
 @on_site
