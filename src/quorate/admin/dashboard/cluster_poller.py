@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -40,6 +41,7 @@ class ClusterPoller:
             return await self._read_database(target)
         await target.start(self._timeout_s)
         reached, statuses = await self._survey(target)
+        surveyed_at = time.monotonic()
         reports = reports_in(statuses)
         faults_max = max((status.faults_max for status in statuses), default=0)
         newest = reached_by_a_correct_one([report.applied for report in reports], faults_max)
@@ -54,6 +56,7 @@ class ClusterPoller:
             "leader": _leader(reports),
             "replicas": sorted(replicas, key=lambda replica: replica["node"]),
             "events": _events(reports),
+            "surveyed_at": surveyed_at,
         }
 
     def close(self) -> None:

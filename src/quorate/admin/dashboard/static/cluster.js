@@ -30,7 +30,7 @@ export class Cluster {
     if (!data.replicas) return render($("#replicas"), data.servers.map(serverCard));
     render($("#replicas"), data.replicas.map((replica) => replicaCard(replica, data)));
     render($("#events"), heading("Recent events"), html("div", { class: "content" }, eventList(data.events)));
-    this.#traffic.add(data.replicas);
+    this.#traffic.add(data.replicas, data.surveyed_at);
   }
 
   #alerts(findings, tone) {

@@ -8,14 +8,14 @@ const KINDS = ["writes", "reads"];
 const GAP_S = 10;
 
 export class Traffic {
-  #previous = { time: -Infinity, replicas: [] };
+  #previous = { surveyedAt: -Infinity, replicas: [] };
   #rates = [];
   #latencies = [];
 
-  /** Adds a point to each chart. */
-  add(replicas) {
+  /** Adds a point to each chart. Rates use the server's time, because a response may wait for the verdict. */
+  add(replicas, surveyedAt) {
     const time = Date.now() / 1000;
-    const elapsed = time - this.#previous.time;
+    const elapsed = surveyedAt - this.#previous.surveyedAt;
     const rate = { time };
     const latency = { time };
     for (const kind of KINDS) {
@@ -28,7 +28,7 @@ export class Traffic {
     const isRecent = (point) => point.time >= time - SPAN_MAX_S;
     this.#rates = [...this.#rates.filter(isRecent), rate];
     this.#latencies = [...this.#latencies.filter(isRecent), latency];
-    this.#previous = { time, replicas };
+    this.#previous = { surveyedAt, replicas };
     this.draw();
   }
 
