@@ -2,6 +2,7 @@
 
 import asyncio
 import threading
+from typing import Any
 
 import pytest
 
@@ -128,3 +129,30 @@ def test_the_size_follows_the_state_and_no_snapshot_restores_the_initial_one() -
     assert (machine.instance.total, machine.size) == (12, 2)
     machine.restore(None)
     assert (machine.instance.total, machine.size) == (0, 1)
+
+
+def test_a_restore_that_leaves_the_instance_unchanged_is_rejected() -> None:
+    """Each process would start from zero after the first snapshot, and then store that state."""
+
+    class Factory(Counter):
+        @classmethod
+        def restore(cls, snapshot: bytes) -> Any:
+            return cls()
+
+    class Rebinding(Counter):
+        def restore(self, snapshot: bytes) -> None:
+            self = Counter()  # noqa: F841
+
+    class Fluent(Counter):
+        def restore(self, snapshot: bytes) -> Any:
+            super().restore(snapshot)
+            return self
+
+    with pytest.raises(Diverged, match="must not return a new Factory"):
+        UserMachine("name", Factory()).restore(None)
+    with pytest.raises(InvalidType, match="assigns to `self`"):
+        UserMachine("name", Rebinding())
+    source, target = Counter(), Fluent()
+    source.apply(b"5")
+    UserMachine("name", target).restore(source.snapshot())
+    assert target.total == 5

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import dis
 import inspect
 import threading
-from collections.abc import Iterable
-from typing import Any, NamedTuple, Protocol
+from collections.abc import Callable, Iterable
+from typing import Any, NamedTuple, Protocol, cast
 from weakref import WeakValueDictionary
 
 from quorate._util.deferred_bodies import reject_generator
@@ -15,6 +16,8 @@ from quorate.errors import InvalidType, InvalidValue
 from quorate.recipes.state_machines.interface import StateMachine
 from quorate.recipes.state_machines.log import Expiry, ObjectKind
 from quorate.store.api.errors import Diverged
+
+_IN_PLACE = "write `def restore(self, snapshot)`, and set the attributes of `self` in it"
 
 
 class CommandOutcome(NamedTuple):
@@ -87,6 +90,10 @@ class UserMachine:
             reject_generator(getattr(instance, method), f"{self.class_name}.{method}")
             if inspect.iscoroutinefunction(getattr(instance, method)):
                 raise InvalidType(f"{self.class_name}.{method} must not be `async def`")
+        if _rebinds_self(instance.restore):
+            raise InvalidType(
+                f"{self.class_name}.restore assigns to `self`, which changes nothing; {_IN_PLACE}"
+            )
         # Two copies in one instance would apply each command twice.
         if _adapters.setdefault(id(instance), self) is not self:
             raise InvalidValue(f"machine is already in use; pass a new {self.class_name}()")
@@ -131,7 +138,11 @@ class UserMachine:
         snapshot = self._initial if snapshot is None else snapshot
         try:
             with self._mutex.get_or_create(native_mutex):
-                self.instance.restore(snapshot)
+                result = cast("Callable[[bytes], object]", self.instance.restore)(snapshot)
+            # The copy would go on without the snapshot's state, and its next snapshot would erase
+            # that state for everybody.
+            if result is not self.instance and isinstance(result, type(self.instance)):
+                raise InvalidType(f"it must not return a new {self.class_name}; {_IN_PLACE}")
         except Exception as error:
             raise self._stopped("restore", error) from error
         self.size = len(snapshot)
@@ -141,3 +152,17 @@ class UserMachine:
             f"this copy of {self._name!r} has stopped, because {self.class_name}.{method}() raised "
             f"{error!r}. The store still has all commands; correct the code, and open it again"
         )
+
+
+def _rebinds_self(method: object) -> bool:
+    """Return whether a method has a statement such as `self = pickle.loads(snapshot)`."""
+    if not (inspect.ismethod(method) and inspect.isfunction(method.__func__)):
+        return False
+    code = method.__func__.__code__
+    # Python 3.13 merges two instructions into one, whose argument is a pair of names.
+    stored = [
+        step.argval[0] if isinstance(step.argval, tuple) else step.argval
+        for step in dis.get_instructions(code)
+        if step.opname.startswith(("STORE_FAST", "STORE_DEREF"))
+    ]
+    return code.co_argcount > 0 and code.co_varnames[0] in stored
