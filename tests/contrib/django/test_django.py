@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import subprocess
 import sys
@@ -11,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 
-from quorate import Client
+from quorate import Client, UsageError
 from quorate.contrib.django import conf
 from support.contrib.django_project import manage, write_project
 from support.servers.server import Database
@@ -309,3 +310,52 @@ for url in "quorate+embedded://qrt_{}@host/shop", "postgresql://app:{}@host/shop
 def test_error_reports_show_no_secret_in_settings_requests_or_variables(tmp_path: Path) -> None:
     setup = "settings.SECRET_KEY = 'x'; settings.ROOT_URLCONF = '__main__'; urlpatterns = []"
     assert run_with_django(setup + REPORTS, tmp_path) == ["False True"] * 4
+
+
+def test_a_misspelled_setting_is_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Django accepts any name, so staging would silently use the namespace of production."""
+    for name in "QUORATE_SETTINGS", "QUOROTE":
+        monkeypatch.setattr(conf, "settings", SimpleNamespace(**{name: {"NAMESPACE": "staging"}}))
+        with pytest.raises(ImproperlyConfigured, match=f"{name} has no effect"):
+            conf.create_client()
+    unrelated = SimpleNamespace(QUORATE_COORDINATOR={"DATABASES": []}, QUOTE={"LIMIT": 1})
+    monkeypatch.setattr(conf, "settings", unrelated)
+    assert conf.create_client().namespace == ""
+
+
+@pytest.mark.parametrize(
+    ("values", "message"),
+    [
+        ({"QUORATE": {"ENDPOINTS": "host1"}}, "django import client"),
+        ({"QUORATE": {"DATABASE": "default"}}, "django import client"),
+        ({"QUORATE_URL": "host1"}, '"ENDPOINTS": QUORATE_URL'),
+        ({"QUORATE": {"ENDPOINTS": "./.quorate"}}, None),
+        ({"QUORATE": {"TIMEOUT": 9}, "QUORATE_URL": None, "QUORATE_LOCK": "mine"}, None),
+    ],
+)
+def test_the_default_folder_is_rejected_if_the_settings_name_another_store(
+    values: dict[str, object], message: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each machine would have a store of its own, and all would get the same lock."""
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(**values))
+    with pytest.raises(UsageError, match=message) if message else contextlib.nullcontext():
+        conf.reject_other_store(Path(".quorate").absolute())
+
+
+PLAIN_CLIENT = """
+import os, quorate
+os.environ.pop("QUORATE")
+os.environ.pop("QUORATE_TEST_DEFAULT_FOLDER", None)
+try:
+    quorate.Client().get("key")
+except quorate.UsageError as error:
+    print(error)
+"""
+
+
+@pytest.mark.slow
+def test_a_plain_client_gets_no_second_store_in_a_project(tmp_path: Path) -> None:
+    """The folder is rejected even if the same mistake has created it earlier."""
+    (tmp_path / ".quorate").mkdir()
+    [error] = run_with_django(PLAIN_CLIENT, tmp_path)
+    assert "does not read settings.QUORATE" in error

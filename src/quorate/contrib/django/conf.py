@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import contextlib
+import difflib
 import functools
 import os
+import re
 from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from django.conf import settings
@@ -25,6 +28,10 @@ if TYPE_CHECKING:
     from quorate.sql.two_phase.coordinator import Coordinator
 
 T = TypeVar("T")
+
+_GUESSED_STORE_SETTING = re.compile(
+    r"QUORATE_(\w+_)?(UR[LI]|DSN|STORE|ENDPOINT|HOST|SERVER|CONNECTION(_STRING)?|LOCATION|DB)S?"
+)
 
 
 def create_client() -> Client:
@@ -63,6 +70,26 @@ def store_is_in_database() -> bool:
     """Whether the settings name a database alias as the store."""
     options = getattr(settings, "QUORATE", {})
     return isinstance(options, Mapping) and options.get("DATABASE") is not None
+
+
+def reject_other_store(default_folder: Path) -> None:
+    """Raise UsageError if the settings name a store, but a client would use the default folder."""
+    # The folder is private to each machine, so all machines would get the same lock at once.
+    options = getattr(settings, "QUORATE", {})
+    endpoints = options.get("ENDPOINTS") if isinstance(options, Mapping) else None
+    if isinstance(endpoints, str | os.PathLike) and default_folder == Path(endpoints).absolute():
+        return
+    if endpoints is not None or store_is_in_database():
+        raise UsageError(
+            "this client does not read settings.QUORATE, and would use a store of its own; write "
+            "`from quorate.contrib.django import client`. If you want a second store, pass "
+            f"{str(default_folder)!r} to the client"
+        )
+    for name in filter(_GUESSED_STORE_SETTING.fullmatch, dir(settings)):
+        if getattr(settings, name):
+            raise UsageError(
+                f'settings.{name} has no effect; write QUORATE = {{"ENDPOINTS": {name}}}'
+            )
 
 
 def export_settings() -> None:
@@ -127,9 +154,19 @@ def _create(setting: str, create: Callable[..., T], arguments: Iterable[str], ex
             raise ImproperlyConfigured(
                 f'settings.{setting}_{key} has no effect; write {setting} = {{"{key}": ...}}'
             )
+    for name in () if hasattr(settings, setting) else _names_like(setting):
+        if isinstance(value := getattr(settings, name), Mapping) and value.keys() & known:
+            raise ImproperlyConfigured(f"settings.{name} has no effect; rename it to {setting}")
     try:
         return create(**{key.lower(): value for key, value in options.items()})
     except (UsageError, TypeError, ValueError) as error:
         if not hasattr(settings, setting):  # so the bad value is from the environment
             raise ImproperlyConfigured(str(error)) from error
         raise ImproperlyConfigured(f"settings.{setting} is invalid: {error}") from error
+
+
+def _names_like(setting: str) -> list[str]:
+    """Return the names of the settings that may be misspellings of this one."""
+    names = [name for name in dir(settings) if name != "QUORATE"]
+    longer = [name for name in names if name.startswith(setting)]
+    return longer + difflib.get_close_matches(setting, names, cutoff=0.8)
