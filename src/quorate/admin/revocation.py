@@ -35,6 +35,23 @@ def id_of(file_or_id: str) -> str:
     return key_id(certificates[0])
 
 
+def require_known(rollout: Rollout, ids: Collection[str]) -> None:
+    """Raise UsageError if the directory knows of no certificate with one of these IDs."""
+    # Replicas would reject a mistyped ID just as well, and the stolen certificate would stay valid.
+    unknown = set(ids) - {certificate.id for certificate in read_issued(rollout.directory)}
+    for config in rollout.configs():
+        if unknown and config.tls is not None:
+            unknown -= set(config.tls.revoked)
+            if rollout.has_own_ca:
+                trust = rollout.trust_of(config.node)
+                unknown -= {key_id(trust.chain[0]), *trust.trusted_ids}
+    if unknown:
+        raise UsageError(
+            f"no certificate with the ID {min(unknown)} is recorded in {rollout.directory}; pass "
+            "an ID from `quorate cert list`, or the certificate's file"
+        )
+
+
 def ids_issued_to(rollout: Rollout, *, user: str = "", replica: str = "") -> set[str]:
     """Return the IDs of all certificates of a user or a replica. Raises UsageError if none."""
     issued = read_issued(rollout.directory)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from datetime import timedelta
 from pathlib import Path
 from typing import Annotated
@@ -12,6 +13,7 @@ from quorate._util.parameters import Argument, Json, Option
 from quorate.admin import directory_audit
 from quorate.admin.cluster_init import checked_name, hosts_of
 from quorate.cli.service.init import DEFAULT_DIRECTORY
+from quorate.errors import UsageError
 from quorate.store.api.errors import Unsupported
 from quorate.store.config.connection_string import (
     NO_CLIENT_CERTIFICATES,
@@ -69,7 +71,7 @@ def issue_command(
     """Issue a client certificate, which authenticates a user without a token.
 
     The command prints a connection string that uses the certificate. The PEM file also contains the
-    private key.
+    private key. An existing file is replaced only if it has a certificate of the same user.
     """
     from quorate.store.config.certificates import Authority
 
@@ -77,7 +79,9 @@ def issue_command(
     members = load_members(directory / CLUSTER_FILE)
     if members.protocol == "pbft":
         raise Unsupported(NO_CLIENT_CERTIFICATES)
-    _write(file, authority.issue_client(user, lifetime=timedelta(days)), directory)
+    pem = authority.issue_client(user, lifetime=timedelta(days))
+    _check_replaceable(file, user)
+    _write(file, pem, directory)
     credentials = Credentials(ca=(authority.fingerprint,), cert=str(file))
     connection = ConnectionString(tuple(members.clients().values()), members.cluster, credentials)
     if json:
@@ -122,6 +126,25 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
         terminal.table(
             ["id", "kind", "name", "expires", "status"], [[*row.values()] for row in rows]
         )
+
+
+def _check_replaceable(file: Path, user: str) -> None:
+    """Raise UsageError if a file has anything else than an earlier certificate of the user."""
+    # The file may be the only copy of the CA's key, or the certificate of a replica.
+    from quorate.store.config.certificates import Issued
+    from quorate.store.config.trust import CERTIFICATE_ERRORS, is_ca, read_certificates
+
+    with explain_os_errors(f"cannot write {file}"):
+        if not (file.is_file() and file.stat().st_size):
+            return
+    with contextlib.suppress(OSError, IndexError, *CERTIFICATE_ERRORS):
+        certificate = read_certificates(file)[0]
+        if not is_ca(certificate) and Issued.of(certificate).user == user:
+            return
+    raise UsageError(
+        f"{file} exists, and is not a certificate of the user {user}; name a new file. For the "
+        "certificate of a replica, run `quorate cert renew`"
+    )
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:

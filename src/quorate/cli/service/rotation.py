@@ -119,10 +119,12 @@ def revoke_command(
         Argument(metavar="CERT…", help="PEM files, or IDs from `quorate cert list`."),
     ] = None,
     user: Annotated[
-        str | None, Option(metavar="NAME", help="Revoke all certificates of this user.")
+        list[str] | None,
+        Option(metavar="NAME", help="Revoke all certificates of this user. Can be repeated."),
     ] = None,
     replica: Annotated[
-        str | None, Option(metavar="NODE", help="Revoke all certificates of this replica.")
+        list[str] | None,
+        Option(metavar="NODE", help="Revoke all certificates of this replica. Can be repeated."),
     ] = None,
     directory: Directory = DEFAULT_DIRECTORY,
     deploy: Deploy = None,
@@ -145,10 +147,11 @@ def revoke_command(
 
     rollout = _rollout(directory, deploy, timeout, skip)
     ids = set(map(revocation.id_of, certificates or ()))
-    if user:
-        ids |= revocation.ids_issued_to(rollout, user=user)
-    if replica:
-        ids |= revocation.ids_issued_to(rollout, replica=replica)
+    revocation.require_known(rollout, ids.intersection(certificates or ()))  # not those of files
+    for name in user or ():
+        ids |= revocation.ids_issued_to(rollout, user=name)
+    for node in replica or ():
+        ids |= revocation.ids_issued_to(rollout, replica=node)
 
     directory_audit.record(directory, AuditEvent.REVOCATION_STARTED, ids=sorted(ids))
     try:

@@ -66,6 +66,8 @@ class Users:
         Raises:
             InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or a
                 permission in `write` begins with `quorate/`.
+            InvalidValue: If a permission is `"*"` or lies in `namespace`, although `namespace` is
+                given. Also if it is `"*"`, and this client has a namespace.
         """
         self._loop.write(
             self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
@@ -205,6 +207,9 @@ class Users:
 
         Returns:
             Whether the token existed.
+
+        Raises:
+            InvalidValue: If `id` does not have the form of an id.
         """
         return self._loop.write(self._async.revoke_token(id))
 
