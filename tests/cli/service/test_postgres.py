@@ -296,7 +296,7 @@ def test_commands_that_only_look_write_nothing(
     for command in "locks", "jobs", "lease list", "limits", "tx list", "status", "doctor":
         assert quorate(*command.split())[0] == 0, command
     # In a copy, the first program extends the leases.
-    assert ("brief" in quorate("range", "b")[1]) == is_copy
+    assert ("brief" in quorate("range", "--prefix", "b")[1]) == is_copy
     assert (quorate("get", "brief")[0] == 0) == is_copy
     assert database.sql(state) == before
 
