@@ -9,11 +9,12 @@ from typing import NamedTuple
 
 from quorate.sql.outbox import inbox
 from quorate.sql.outbox.schema import MESSAGES
-from quorate.sql.outbox.table import MessageTable
+from quorate.sql.outbox.table import NEVER, MessageTable
 from quorate.sql.outbox.worker_pool import WorkerPool
 from support.system.patches import Patch, replaced_by, returns
 
 REPEATING = "repeating"
+key_parameters = MessageTable._key_parameters
 
 
 class Promise(enum.Enum):
@@ -97,12 +98,9 @@ async def delete_up_to(self: MessageTable, ids: Sequence[str]) -> None:
             await self._sql.execute(f"DELETE FROM {MESSAGES} WHERE number <= ?", number)
 
 
-def any_key(_: MessageTable) -> str:
-    """Let a key wait only for its claimed messages, with the parameters of the real condition."""
-    claimed = (
-        f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND outbox = ? AND ? > 0 AND due < 0"
-    )
-    return f"key_name NOT IN ({claimed})"
+def only_claims_block(self: MessageTable, _after: int) -> tuple[object, ...]:
+    """Let a key wait only for its claimed messages, because none is due after `NEVER`."""
+    return key_parameters(self, NEVER)
 
 
 MUTANTS = {
@@ -111,7 +109,7 @@ MUTANTS = {
     ),
     "no-lock-on-keys": Mutant((MessageTable, "_lock_key", replaced_by(always)), Promise.IN_ORDER),
     "overtakes-in-backoff": Mutant(
-        (MessageTable, "_key_is_free", replaced_by(any_key)), Promise.IN_ORDER
+        (MessageTable, "_key_parameters", replaced_by(only_claims_block)), Promise.IN_ORDER
     ),
     "overtakes-in-a-batch": Mutant((WorkerPool, "_hold_back", returns(None)), Promise.IN_ORDER),
     "no-inbox": Mutant((inbox, "_record", replaced_by(always)), Promise.ONCE),
