@@ -67,13 +67,16 @@ class Indexer:
     def __init__(self, world: World, where: Any, database: sqlite3.Connection) -> None:
         self.calls: list[Call] = []
         self.sql_writes: list[tuple[range, int]] = []
+        self.retired: dict[str, int] = {}  # by host, the number of shards of the former release
         self._world = world
         self._where = where
         self._database = database
         self._workers: list[AsyncClient] = []
         self._writes = TaskSet()
 
-    async def serve(self, shards: int) -> None:
+    async def serve(self, host: str, shards: int) -> None:
+        if self.retired.get(host) == shards:  # a crash during its shutdown has restarted it
+            return
         async with AsyncClient(self._where, timeout=3) as client:
             self._workers.append(client)
             worker = len(self._workers)
@@ -136,14 +139,15 @@ async def scenario(world: World) -> None:
     ):
         quorate.create_fence(database)
         indexer = Indexer(world, store.where, database)
-        programs = {host: world.host(host).run(indexer.serve, counts[0]) for host in HOSTS}
+        programs = {host: world.host(host).run(indexer.serve, host, counts[0]) for host in HOSTS}
         world.random_faults(HOSTS, TROUBLE_S, WORKER_FAULTS, pause_s=2, lasts_s=(0.5, 3, 8))
         world.random_faults([*HOSTS, *store.hosts], TROUBLE_S, NETWORK_FAULTS, 3, (0.3, 2, 6))
         for host in HOSTS:
             await asyncio.sleep(TROUBLE_S / len(HOSTS))
             if len(counts) > 1:
+                indexer.retired[host] = counts[0]
                 programs[host].cancel()
-                world.host(host).run(indexer.serve, counts[-1])
+                world.host(host).run(indexer.serve, host, counts[-1])
         await asyncio.sleep(CALM_S)
         calls = [call for call in indexer.calls if call.last > world.now - 2 * TICK_S]
         quiet_s = world.now - max(call.first for call in indexer.calls)

@@ -70,12 +70,13 @@ class ShardedJob:
             )
             self._stop_all(StopReason.SHUTDOWN)
             await asyncio.gather(*(task for _, task in self._shards.values()))
-        finally:
+        except (Exception, asyncio.CancelledError):
             shards = [task for _, task in self._shards.values()]
             self._shards.clear()
             for task in shards:
                 task.cancel()
             await asyncio.gather(*shards, return_exceptions=True)
+            raise
 
     async def _follow_queues(self) -> None:
         prefix = self._queues.prefix
