@@ -285,3 +285,35 @@ def test_a_quota_of_zero_is_rejected(client: Client) -> None:
             mistake()
     client.set_limits(history_changes=0)
     client.put("colour", "green")
+
+
+@dataclasses.dataclass
+class FullRoom:
+    @quorate.command
+    def book(self) -> bool:
+        return False
+
+
+def test_a_result_that_may_be_a_failure_is_not_true(client: Client, tmp_path: Path) -> None:
+    """Each `if` would take the branch for success."""
+    with client.replicated("room", FullRoom, offline_directory=tmp_path / "laptop") as room:
+        call = room.wait_committed(room.call_tentative(FullRoom.book).number)
+    assert call.result() is False
+    for result in call, *quorate.sql.Outcome:
+        with pytest.raises(InvalidType, match="neither true nor false"):
+            bool(result)
+    assert [outcome == "committed" for outcome in quorate.sql.Outcome] == [True, False, False]
+
+
+def test_a_directory_does_not_land_in_the_working_directory_by_mistake(
+    client: Client, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A program that starts elsewhere would not find the pending calls or the prepared files."""
+    monkeypatch.chdir(tmp_path)
+    for path, advice in ("", "empty"), ("~/calls", "expanduser"), (Path("~"), "expanduser"):
+        with pytest.raises(InvalidValue, match=advice):
+            client.replicated("order", Order, offline_directory=path)
+        with pytest.raises(InvalidValue, match=advice):
+            quorate.sql.FileDirectory(path)
+    for path in ".", "~calls", tmp_path / "~":
+        assert quorate.sql.FileDirectory(path).path == tmp_path / path

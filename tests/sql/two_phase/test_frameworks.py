@@ -436,3 +436,38 @@ def test_django_aliases(accounts: Accounts, coordinator: Coordinator, aliases: A
     with coordinator.transaction() as tx:
         transfer(tx)
     assert accounts.moved() == (3, 3)
+
+
+def test_a_write_to_a_django_alias_that_is_not_enlisted_is_rejected(
+    accounts: Accounts, aliases: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Used like `atomic`, the block would let the write commit at once, whatever its outcome."""
+    from django.db import transaction
+
+    for alias in "orders", "ledger":
+        monkeypatch.setitem(aliases.settings, alias, aliases[alias].settings_dict)
+
+    def deposit() -> None:
+        aliases["ledger"].cursor().execute(DEPOSIT.format(0))
+
+    with Coordinator(accounts.client, {"orders": "orders", "ledger": "ledger"}) as coordinator:
+        coordinator.install()
+        with (
+            pytest.raises(DatabaseUnsuitable, match=r"enlist\('ledger'\)"),
+            coordinator.transaction() as tx,
+        ):
+            aliases[tx.enlist("orders")].cursor().execute(WITHDRAW.format(0))
+            deposit()
+        assert accounts.moved() == (0, 0)
+
+        # A read needs no enlisting, and a hook runs after the transaction.
+        with coordinator.transaction() as tx:
+            aliases["ledger"].cursor().execute("SELECT 1")
+            aliases[tx.enlist("orders")].cursor().execute(WITHDRAW.format(0))
+            transaction.on_commit(deposit, "orders")
+        # The outer transaction accepts what an inner one has enlisted.
+        with coordinator.transaction() as outer, coordinator.transaction() as inner:
+            aliases[outer.enlist("orders")].cursor().execute(WITHDRAW.format(0))
+            inner.enlist("ledger")
+            deposit()
+    assert accounts.moved() == (2, 2)

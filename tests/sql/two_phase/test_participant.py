@@ -534,3 +534,19 @@ def test_an_operator_cannot_contradict_the_store(
     with pytest.raises(UsageError, match="outcome must be"):
         coordinator.resolve(aborted, outcome=Outcome.UNKNOWN)
     assert len(ledger.prepared) == 2
+
+
+@pytest.mark.parametrize("vote", [False, True, None])
+def test_a_prepare_that_returns_false_votes_no(create: Create, vote: bool | None) -> None:
+    """Otherwise the other participant would commit, although this one has prepared nothing."""
+
+    class Voter(Ledger):
+        def prepare(self, xid: str, changes: list[int]) -> Any:
+            if vote is not False:
+                super().prepare(xid, changes)
+            return vote
+
+    ledgers = Ledger(), Voter()
+    with pytest.raises(Aborted, match="False") if vote is False else contextlib.nullcontext():
+        record(create(*ledgers), *ledgers)
+    assert [ledger.committed for ledger in ledgers] == [[] if vote is False else [7]] * 2

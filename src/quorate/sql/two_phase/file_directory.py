@@ -30,6 +30,7 @@ from quorate._platform.processes import user_id
 from quorate._util.files import check_links, open_file
 from quorate.errors import InvalidType, InvalidValue, UsageError
 from quorate.sql.two_phase.participant import Participant
+from quorate.store.api.values import as_directory
 
 STATE_DIRECTORY = ".quorate-files"
 COMMITTING = STATE_DIRECTORY
@@ -175,7 +176,7 @@ class FileDirectory(Participant[StagedFiles]):
     """
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
-        self._root = Path(path).absolute()
+        self._root = as_directory(path, "path")
         self._directory = ConfinedTree(self._root, open_file)
         self._state = self._root / STATE_DIRECTORY
         self._incoming = self._state / "incoming"

@@ -19,6 +19,7 @@ from quorate.sql.two_phase.enlistment import (
     DriverConnection,
     Resource,
     is_asynchronous,
+    rejecting_unenlisted_writes,
     resource_for,
 )
 from quorate.sql.two_phase.errors import DatabaseUnsuitable, HeuristicMixed, InDoubt
@@ -54,6 +55,7 @@ class GlobalTransaction:
         self._enlisted: list[object] = []
         self._is_open = False
         self._is_async = False
+        self._guards = contextlib.ExitStack()
         self._reminder = EntryReminder("transaction")
 
     @property
@@ -155,7 +157,11 @@ class GlobalTransaction:
         return self._is_async and isinstance(enlisted, DriverConnection)
 
     def __enter__(self) -> Self:
-        return self._begin(_directly)
+        self._begin(_directly)
+        for database in self._services.databases:
+            if database.alias is not None:
+                self._guards.enter_context(rejecting_unenlisted_writes(database.alias))
+        return self
 
     def __exit__(self, _cls: object, error: BaseException | None, _traceback: object) -> bool:
         commit = self._commit
@@ -205,6 +211,7 @@ class GlobalTransaction:
 
     def _leave(self, commit: Commit) -> None:
         self._is_open = False
+        self._guards.close()
         with contextlib.ExitStack() as stack:
             for resource in self._resources:
                 stack.callback(_leave_quietly, resource, commit.outcome is Outcome.COMMITTED)

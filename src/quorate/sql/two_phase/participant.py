@@ -51,9 +51,9 @@ class Participant(abc.ABC, Generic[Changes]):
     def prepare(self, xid: str, changes: Changes) -> None:
         """Prepare a branch to commit. Raising any exception votes no, and aborts the transaction.
 
-        By returning normally, the method votes yes. It promises that the changes are durable, that
-        `recover` lists the branch, and that any process can commit the branch or roll it back,
-        however much later.
+        Returning False votes no, too. By returning anything else, the method votes yes. It promises
+        that the changes are durable, that `recover` lists the branch, and that any process can
+        commit the branch or roll it back, however much later.
 
         Args:
             xid: The name of the branch.
@@ -131,9 +131,9 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
     async def prepare(self, xid: str, changes: Changes) -> None:
         """Prepare a branch to commit. Raising any exception votes no, and aborts the transaction.
 
-        By returning normally, the method votes yes. It promises that the changes are durable, that
-        `recover` lists the branch, and that any process can commit the branch or roll it back,
-        however much later.
+        Returning False votes no, too. By returning anything else, the method votes yes. It promises
+        that the changes are durable, that `recover` lists the branch, and that any process can
+        commit the branch or roll it back, however much later.
 
         Args:
             xid: The name of the branch.

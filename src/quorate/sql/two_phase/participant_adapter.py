@@ -80,7 +80,9 @@ class ParticipantAdapter:
     def call(self, method: str, *arguments: object) -> None:
         """Call a method of the participant, and wait until the method has ended."""
         with self._named_errors(method):
-            self._invoke(method, *arguments)
+            # If False counted as a yes, the other branches would commit without this one.
+            if self._invoke(method, *arguments) is False and method == "prepare":
+                raise ValueError("it returned False, which is a vote to abort")
 
     def _invoke(self, method: str, *arguments: object) -> Any:
         function = getattr(self.participant, method)

@@ -17,6 +17,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate._util.backoff import Backoff
+from quorate.errors import InvalidType
 from quorate.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.sql.status import IDS_MAX, InDoubtStatus
 from quorate.sql.two_phase.databases import Database, Databases
@@ -45,8 +46,10 @@ SWEEP_MAX_S = 5.0
 """The longest interval between sweeps, so that such a branch is reported soon."""
 
 
-class Outcome(enum.Enum):
+class Outcome(str, enum.Enum):  # noqa: UP042 (a StrEnum would print without its class)
     """The outcome of a transaction across databases.
+
+    Compare it with a member, or with the member's value. Testing its truth raises `InvalidType`.
 
     Attributes:
         COMMITTED: All databases have committed the transaction, or will once they are reachable.
@@ -58,6 +61,10 @@ class Outcome(enum.Enum):
     COMMITTED = "committed"
     ABORTED = "aborted"
     UNKNOWN = "unknown"
+
+    def __bool__(self) -> bool:
+        # Neither answer is safe for UNKNOWN: the caller would ship the goods, or charge again.
+        raise InvalidType("an outcome is neither true nor false; write `is Outcome.COMMITTED`")
 
 
 OUTCOMES = {Decision.COMMITTED: Outcome.COMMITTED, Decision.ABORTED: Outcome.ABORTED}
@@ -238,7 +245,7 @@ class Recovery:
             )
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
-            if not (adopt or outcome):
+            if not adopt and outcome is None:
                 raise DatabaseUnsuitable(
                     f"transaction {id} belongs to another store, and must be resolved by a "
                     "program that uses that store. If that store is permanently lost, stop all of "

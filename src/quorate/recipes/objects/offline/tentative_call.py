@@ -6,6 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
+from quorate.errors import InvalidType
+
 R = TypeVar("R")
 
 
@@ -13,7 +15,7 @@ R = TypeVar("R")
 class TentativeCall(Generic[R]):
     """A call that was made without waiting for the store.
 
-    This object is not updated if the call commits later.
+    This object is not updated if the call commits later. Testing its truth raises `InvalidType`.
 
     Created by `call_tentative`, `wait_committed` and `tentative_calls` of a replicated object.
 
@@ -29,6 +31,10 @@ class TentativeCall(Generic[R]):
     arguments: dict[str, Any]
     is_committed: bool
     _result: Callable[[], R] = field(repr=False, compare=False)
+
+    def __bool__(self) -> bool:
+        # With `if room.wait_committed(number):`, a booking that has failed would be confirmed.
+        raise InvalidType("a tentative call is neither true nor false; use its result()")
 
     def result(self) -> R:
         """Return what the command has returned, or raise what it has raised.
