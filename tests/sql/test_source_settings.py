@@ -82,13 +82,19 @@ def from_async_url(database: Database, ca: Path, _: object) -> Any:
 
 
 def from_async_psycopg(database: Database, ca: Path, _: object) -> Any:
-    arguments = {"sslmode": "verify-full", "sslrootcert": str(ca), "options": "-c role=owner"}
+    arguments = {"sslmode": "verify-full", "sslrootcert": ca, "options": "-c role=owner"}
     return create_async_engine(with_driver(role_url(database), "psycopg"), connect_args=arguments)
 
 
 def from_asyncpg(database: Database, ca: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
     monkeypatch.setenv("PGSSLROOTCERT", str(ca))
     arguments = {"ssl": "verify-full", "server_settings": {"role": "owner"}}
+    return create_async_engine(with_driver(role_url(database), "asyncpg"), connect_args=arguments)
+
+
+def from_system_cas(database: Database, ca: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
+    monkeypatch.setenv("SSL_CERT_FILE", str(ca))
+    arguments = {"ssl": True, "server_settings": {"role": "owner"}}
     return create_async_engine(with_driver(role_url(database), "asyncpg"), connect_args=arguments)
 
 
@@ -119,6 +125,7 @@ def from_django(database: Database, ca: Path, monkeypatch: pytest.MonkeyPatch) -
         from_async_url,
         from_async_psycopg,
         from_asyncpg,
+        from_system_cas,
         from_django,
     ],
 )
@@ -155,8 +162,10 @@ def with_token(engine: Any) -> Any:
     ],
 )
 def test_an_asynchronous_engine_is_rejected_if_recovery_cannot_reuse_a_setting(
-    create: Callable[[str], Any], named: str
+    create: Callable[[str], Any], named: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
+    """`ssl=True` is rejected only because this system has no file with its CAs."""
+    monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "missing.pem"))
     with pytest.raises(InvalidValue, match=named) as raised:
         connector(create(f"postgresql+asyncpg://me:hunter2@{HOST}/orders"))
     assert "hunter2" not in str(raised.value)
@@ -172,7 +181,11 @@ def test_the_usual_asynchronous_engines_behind_a_pooler_are_accepted(postgres_se
             "command_timeout": 5,
             "timeout": 30,
             "ssl": False,
-            "server_settings": {"application_name": "shop", "jit": "off"},
+            "server_settings": {
+                "application_name": "shop",
+                "jit": "off",
+                "statement_timeout": "5s",
+            },
         },
         "psycopg": {"prepare_threshold": None, "application_name": "shop", "connect_timeout": 30},
     }
@@ -192,11 +205,16 @@ def test_the_usual_options_of_mysql_are_applied(mariadb: Database) -> None:
     query = f"?charset=latin1&connect_timeout=30&init_command={command}&password=1234"
     sources = [
         mariadb.url() + query,
-        mariadb.url("mysqldb") + query + "&read_timeout=30&ssl_disabled=True",
+        mariadb.url("mysqldb") + query + "&read_timeout=30&ssl_disabled=True&",
         create_async_engine(mariadb.url("aiomysql") + query),
         create_async_engine(
             mariadb.url("aiomysql"),
-            connect_args={"charset": "latin1", "init_command": "SET @shop = 7"},
+            connect_args={
+                "charset": "latin1",
+                "init_command": "SET @shop = 7",
+                "connect_timeout": 30.0,
+                "auth_plugin": "mysql_native_password",
+            },
         ),
     ]
     for source in sources:

@@ -8,6 +8,8 @@ can be passed on.
 from __future__ import annotations
 
 import inspect
+import os
+import ssl
 from collections.abc import Mapping
 from typing import Any
 
@@ -15,6 +17,7 @@ from quorate.errors import InvalidValue
 from quorate.store.transports.postgres.url import OF_DRIVERS
 
 _IRRELEVANT_ARGUMENTS = OF_DRIVERS | {
+    "auth_plugin",  # PyMySQL uses the one that the server asks for
     "autocommit",
     "connection_class",
     "context",
@@ -22,12 +25,32 @@ _IRRELEVANT_ARGUMENTS = OF_DRIVERS | {
     "cursor_factory",
     "cursorclass",
     "echo",
+    "loop",
     "prepared_statement_name_func",
     "record_class",
     "row_factory",
 }
 """The `connect_args` that change neither the server, nor the login, nor the session."""
-_IRRELEVANT_SETTINGS = {"application_name", "jit", "timezone"}
+_IRRELEVANT_SETTINGS = {
+    "application_name",
+    "client_encoding",
+    "datestyle",
+    "extra_float_digits",
+    "idle_in_transaction_session_timeout",
+    "idle_session_timeout",
+    "intervalstyle",
+    "jit",
+    "lock_timeout",
+    "plan_cache_mode",
+    "standard_conforming_strings",
+    "statement_timeout",
+    "tcp_keepalives_count",
+    "tcp_keepalives_idle",
+    "tcp_keepalives_interval",
+    "timezone",
+    "transaction_timeout",
+    "work_mem",
+}
 """The `server_settings` of asyncpg that recovery leaves out, because a pooler may reject them."""
 
 
@@ -49,12 +72,23 @@ def url_of_async_engine(engine: Any) -> str:
             continue
         if name == "server_settings":
             query |= _as_options(value)
-        elif isinstance(value, str | int | float) and (name, value) != ("ssl", True):
+        elif (name, value) == ("ssl", True) and blocking.name == "postgresql":
+            query |= _verified_by_system()
+        elif isinstance(value, str | int | float | os.PathLike):
             query[name] = str(value)
-        else:  # such as an SSLContext; `ssl=True` stands for one that trusts the system's CAs
+        else:  # such as an SSLContext
             raise _unusable(f"connect_args[{name!r}]")
     url: str = engine.url.update_query_dict(query).render_as_string(hide_password=False)
     return url
+
+
+def _verified_by_system() -> dict[str, str]:
+    """Translate asyncpg's `ssl=True`, which verifies the server with the CAs that Python trusts."""
+    # In a URL, `ssl=true` verifies nothing. And `sslrootcert=system` would mean the CAs of libpq's
+    # own copy of OpenSSL, which psycopg's wheels do not find.
+    if (file := ssl.get_default_verify_paths().cafile) is None:  # as on Windows
+        raise _unusable("connect_args['ssl']")
+    return {"ssl": "verify-full", "sslrootcert": file}
 
 
 def _as_options(settings: Mapping[str, str]) -> dict[str, str]:

@@ -249,6 +249,27 @@ def test_a_first_write_through_the_driver_is_part_of_the_transaction(
     assert accounts.moved() == (3, 2)
 
 
+@pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
+def test_the_isolation_level_of_an_asynchronous_connection_can_be_set_after_enlist(
+    accounts: Accounts, coordinator: Coordinator, driver: str
+) -> None:
+    """Setting it must not begin the branch, and the write that follows still must."""
+
+    async def main() -> None:
+        async with async_engines(accounts, driver) as (one, _), one.connect() as here:
+            raw = (await here.get_raw_connection()).driver_connection
+            with contextlib.suppress(LookupError):
+                async with coordinator.transaction() as tx:
+                    await tx.enlist(here).execution_options(isolation_level="SERIALIZABLE")
+                    await raw.execute(WITHDRAW.format(0))
+                    level = await here.scalar(sa.text("SHOW transaction_isolation"))
+                    raise LookupError
+            assert level == "serializable"
+
+    asyncio.run(main())
+    assert accounts.moved() == (0, 0)
+
+
 def test_an_abort_undoes_a_statement_that_asyncpg_has_prepared_before_the_block(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
