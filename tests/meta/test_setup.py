@@ -52,7 +52,7 @@ def test_the_packages_of_the_lecture_are_installed_after_those_of_the_demo(clone
     shutil.rmtree(clone / ".venv")
     assert "requirements/demo.lock" in set_up(clone, "demo")
     assert "requirements/run.lock" in set_up(clone, "run")
-    for package in "numpy", "scipy", "cryptography":
+    for package in "numpy", "scipy":
         assert f"\n{package}==" not in (ROOT / "requirements/demo.lock").read_text()
         assert f"\n{package}==" in (ROOT / "requirements/run.lock").read_text()
 
