@@ -20,6 +20,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lock_fence import active_fences
 from quorate.recipes.objects.commit.committer import BATCH_FENCES_MAX
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.sql import Coordinator, FileDirectory
 from quorate.store.api import messages
 from quorate.store.api.errors import WrongStore
 from quorate.testing import singleton_run, stop_run
@@ -426,3 +427,26 @@ def test_an_interrupt_never_leaves_a_fence_behind() -> None:
 
     for _ in interrupt_everywhere(enter_and_leave):
         assert not active_fences()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("namespace", ["", "other"])
+def test_a_block_does_not_affect_a_two_phase_commit(
+    client: quorate.Client, tmp_path: Path, namespace: str
+) -> None:
+    """A fence that rejected the decision would leave the second file prepared and in doubt."""
+    files = FileDirectory(tmp_path / "files")
+    with (
+        quorate.Client(core_of(client._async).location(), namespace=namespace) as other,
+        Coordinator(other, {}, participants={"files": files}) as coordinator,
+    ):
+        coordinator.install()
+        with coordinator.transaction() as transaction:
+            transaction.enlist(files).write("first", b"")
+        with pytest.raises(LockLost), client.lock("held") as lock, lock.fenced():  # noqa: PT012
+            client.put("a", "1")
+            lock.release()
+            with coordinator.transaction() as transaction:
+                transaction.enlist(files).write("second", b"")
+            client.put("a", "2")
+    assert (tmp_path / "files" / "second").exists()

@@ -42,11 +42,13 @@ import msgspec
 from quorate._util.decoding import decode_json
 from quorate.client.blocking.client import Client
 from quorate.client.operations import Condition, Key
+from quorate.recipes.keys.lock_fence import without_fences
 from quorate.recipes.keys.names import key_prefix
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 from quorate.store.api.errors import WrongStore
 from quorate.store.api.items import Item, Items
-from quorate.store.api.messages import DECISION_LOG_PREFIX
+from quorate.store.api.messages import DECISION_LOG_PREFIX, Operation
+from quorate.store.api.results import WriteResult
 from quorate.store.api.values import qualified_name
 
 
@@ -206,7 +208,7 @@ class DecisionLog:
         # An operator's command may be killed after it has rolled back one of two branches. Without
         # this record, or if a second command could replace it, the other branch might be committed.
         key = Key(self._adoption_key(id))
-        self._client.txn(key.version == 0, then=[key.put(decision.value)])
+        self._txn(key.version == 0, then=[key.put(decision.value)])
         return self.read(id)
 
     def items(self) -> Items:
@@ -226,7 +228,7 @@ class DecisionLog:
 
     def delete(self, item: Item, store_id: int) -> None:
         """Delete a closed counter. See `GarbageCollector` for when that is safe."""
-        self._client.delete(item.key, store_id=store_id)
+        without_fences(self._client.delete, item.key, store_id=store_id)
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
         key = self._prefix + id.counter_name
@@ -270,15 +272,22 @@ class DecisionLog:
         # counter is open again, so without the id a paused coordinator's decision would succeed.
         put = key.put(msgspec.json.encode(record))
         try:
-            return self._client.txn(condition, then=[put], store_id=store_id).succeeded
+            return self._txn(condition, then=[put], store_id=store_id).succeeded
         except WrongStore:
             self._store_id = 0
             raise
 
+    def _txn(
+        self, *conditions: Condition, then: list[Operation], store_id: int | None = None
+    ) -> WriteResult:
+        # The caller may be in a block of `lock.fenced()`. If that rejected a decision, and then the
+        # closing of its counter, the branches would stay prepared and would keep their row locks.
+        return without_fences(self._client.txn, *conditions, then=then, store_id=store_id)
+
     def _learn_store_id(self) -> int:
         # A new store gets its id with its first write.
         store_id = self._client.info().store_id
-        self._store_id = store_id or self._client.txn(then=[Key(self._prefix).delete()]).store_id
+        self._store_id = store_id or self._txn(then=[Key(self._prefix).delete()]).store_id
         return self._store_id
 
 
