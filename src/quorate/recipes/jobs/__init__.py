@@ -14,6 +14,7 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `throttle` | limits the work that an overloaded worker does for the jobs of other workers |
 | `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
 | `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
+| `shard_admission` | how shards exclude other holders of the lock with the job's name |
 | `sharded_job`, `shard` | which shards a worker takes and gives up; its time with one shard |
 | `shard_plan`, `shard_locks` | which worker should have which shard; the locks of the shards |
 | `state` | the state machine of a job, without I/O |

@@ -71,6 +71,12 @@ class Shard:
         self._subject = f"job {spec.name!r}: shard {number} of {self._shards}"
         self._reason: StopReason | None = None
         self._stopping = asyncio.Event()
+        self._holder: Contender | None = None
+
+    @property
+    def is_held(self) -> bool:
+        """Whether this worker holds the shard's lock. A thread keeps that even after `run`."""
+        return self._holder is not None and self._holder.held
 
     def stop(self, reason: StopReason) -> None:
         """Leave the queue, or ask the function to stop and then release the lock."""
@@ -100,6 +106,7 @@ class Shard:
                 if self._stopping.is_set():
                     return
                 acquired.result()
+                self._holder = waiter
                 async with self._worker.holding(waiter) as hold:
                     following = await self._serve(hold, note)
                     if following is None or self._stopping.is_set():

@@ -68,15 +68,9 @@ def _layout_prefix(job: str, shards: int) -> bytes:
 
 
 async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str | None:
-    """Return a lock in use with which the job runs with another number of shards, if there is one.
-
-    A singleton has 0 shards, and its layout is the lock with the job's name.
-    """
+    """Return a lock in use with which the job runs with another number of shards, if any."""
     every, mine = _keys_starting(f"{job}/shards-"), _layout_prefix(job, shards)
     spans = [(every, mine), (prefix_end(mine), prefix_end(every))]
-    if shards:
-        singleton = key_prefix(LOCKS_PREFIX, job)
-        spans.append((singleton, prefix_end(singleton)))
     pages = await asyncio.gather(*(core.page(Range(*span, limit=1)) for span in spans))
     return next((name_in(page.items[0].key) for page in pages if page.items), None)
 

@@ -8,6 +8,7 @@ registered but does nothing interrupts nobody.
 
 The number of shards is part of the job's definition, so only the workers of one number are active
 (`versions`). The others stop their shards, and the active ones wait until those locks are free.
+All workers also share the lock with the job's name (`shard_admission`).
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ from quorate._util.tasks import first_of, wait_for_event
 from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.registration import STEP_IN_S, Registration
 from quorate.recipes.jobs.shard import Shard
+from quorate.recipes.jobs.shard_admission import Admission
 from quorate.recipes.jobs.shard_locks import ShardQueues
 from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, balanced
 from quorate.recipes.jobs.state import JobState
@@ -52,7 +54,8 @@ class ShardedJob:
         self._queues = ShardQueues(spec.name, spec.definition.shards)
         self._stand_ins = StandIns(min(STEP_IN_S, spec.lock.ttl_s / 4))
         self._shards: dict[int, tuple[Shard, asyncio.Task[None]]] = {}
-        self._shard_ended = asyncio.Event()
+        self._admission = Admission(worker, self._note_admission, self._stop_all, self._holds_shard)
+        self._must_plan = asyncio.Event()
         self._is_alone = False  # whether no lock of another layout was in use at the last look
         self._wanting_since = math.inf
         self._records = collections.deque[RunRecord](maxlen=RECORDS_MAX)
@@ -62,9 +65,10 @@ class ShardedJob:
         """Work until the worker stops, and then wait for the shards."""
         health = self._worker.health.work
         try:
-            # A failure of these two tasks must not interrupt the shards, whose locks are valid.
+            # A failure of these tasks must not interrupt the shards, whose locks are valid.
             await first_of(
                 supervise(self._follow_queues, health, "cannot run"),
+                supervise(self._admission.maintain, health, "cannot run"),
                 supervise(self._keep_recording, health, "cannot record a run"),
                 self._worker.stopping.wait(),
             )
@@ -72,11 +76,21 @@ class ShardedJob:
             await asyncio.gather(*(task for _, task in self._shards.values()))
         except (Exception, asyncio.CancelledError):
             shards = [task for _, task in self._shards.values()]
-            self._shards.clear()
             for task in shards:
                 task.cancel()
             await asyncio.gather(*shards, return_exceptions=True)
+            if not self._holds_shard():  # a thread cannot be cancelled
+                await self._admission.release()
+            self._shards.clear()
             raise
+        await self._admission.release()
+
+    def _holds_shard(self) -> bool:
+        return any(shard.is_held for shard, _ in self._shards.values())
+
+    def _note_admission(self) -> None:
+        self._is_alone = False
+        self._must_plan.set()
 
     async def _follow_queues(self) -> None:
         prefix = self._queues.prefix
@@ -97,12 +111,12 @@ class ShardedJob:
         while not worker.stopping.is_set():
             self._remove_ended_shards()
             state = worker.versions.stored_state
-            may_run = state is not None and self._obey(state)
+            may_run = state is not None and self._obey(state) and self._admission.is_granted
             if may_run and not self._is_alone:
                 await first_of(self._wait_until_alone(), worker.versions.changed.wait())
                 continue
             deadline = self._follow_plan() if may_run else None
-            changes = [worker.versions.changed, self._shard_ended]
+            changes = [worker.versions.changed, self._must_plan]
             if may_run:
                 changes += [self._queues.changed, self._registration.workers_changed]
             await asyncio.sleep(PLAN_INTERVAL_S)
@@ -111,7 +125,7 @@ class ShardedJob:
             await first_of(wait_for_event(changes[0], delay_s), *waits)
 
     def _remove_ended_shards(self) -> None:
-        self._shard_ended.clear()
+        self._must_plan.clear()
         for number, (shard, task) in list(self._shards.items()):
             if task.done():
                 del self._shards[number]
@@ -169,7 +183,7 @@ class ShardedJob:
         if number not in self._shards:
             shard = Shard(self._worker, number, self._queues, self._record)
             task = asyncio.create_task(shard.run(self._me))
-            task.add_done_callback(lambda _: self._shard_ended.set())
+            task.add_done_callback(lambda _: self._must_plan.set())
             self._shards[number] = shard, task
 
     def _stop_all(self, reason: StopReason) -> None:

@@ -212,7 +212,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         last_ended: When the last run that was started got its outcome.
         last_error: Why that run has failed; empty if it has not. Its record may have left the ring.
         layout: The current layout of a sharded job; None until a shard has started in it.
-        was_sharded: Whether a former definition had shards, whose locks may still be held.
+        admitted: The highest token with which a worker of a sharded job has shared the job's lock.
     """
 
     name: str
@@ -238,7 +238,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     last_ended: float = 0.0
     last_error: str = ""
     layout: Layout | None = None
-    was_sharded: bool = False
+    admitted: int = 0
 
     @property
     def schedule(self) -> Schedule:
@@ -266,7 +266,6 @@ class JobState(msgspec.Struct, omit_defaults=True):
         has_new_start = definition.start not in (0, self.definition.start)
         had_schedule = self.definition.kind is JobKind.SCHEDULE
         was_due_at = self.next_scheduled() if has_new_start and had_schedule else math.inf
-        self.was_sharded |= self.definition.shards > 0
         self.layout = None
         self.definition = definition
         self.generation = generation
@@ -292,8 +291,6 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def set_paused(self, is_paused: bool, now: float) -> None:
         """Pause or resume the job. Scheduled times up to `now` are not skipped because of that."""
         self.collect(now)
-        if self.is_paused:  # a maintenance script may have passed a fence with the job's own lock
-            self.layout = None
         self.is_paused = is_paused
         # A trigger overrides a pause, but only one that came before it. Otherwise nothing could
         # stop a run that was triggered by mistake: after a broken lock, it would start again.
@@ -324,6 +321,14 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if not is_served and not self.is_paused:
             self.start_requested = now
             self.trigger(f"start-{round(now * 1000) % 2**32:08x}", now)
+
+    def admit(self, token: int, oldest: int) -> None:
+        """Record a shared hold of the job's lock, whose oldest holder has the token `oldest`."""
+        # Unless an admitted worker has held the lock all along, a script may have held it alone,
+        # and passed a fence. That fence would reject the stored layout forever.
+        if oldest > self.admitted:
+            self.layout = None
+        self.admitted = max(self.admitted, token)
 
     def begin_layout(self, store_id: int, token: int) -> Layout:
         """Return the layout of a shard that starts with this token, and begin one if needed."""
