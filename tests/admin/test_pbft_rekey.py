@@ -208,6 +208,37 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(
     assert {event["node"] for event in replaced} >= set(NAMES[1:])
 
 
+@pytest.mark.parametrize(
+    ("state", "reason"),
+    [
+        ("joining", "n2 has its new key, but was still joining .* waiting for n4 to vote"),
+        ("stopped", "n2 did not start with its new key"),
+        ("joining with its old key", "n2 did not start with its new key"),
+    ],
+)
+def test_a_timeout_tells_whether_the_replica_has_its_new_key(state: str, reason: str) -> None:
+    """n2's disk is emptied while n4 is down, so that n2 cannot finish joining."""
+
+    async def scenario(world: World) -> None:
+        has_old_key = state == "joining with its old key"
+        liars = {"n2": operations.keeps_first_roster} if has_old_key else {}
+        cluster = SimulatedCluster(world, liars, root_token=new_token())
+        await asyncio.sleep(1)
+        world.host("n2").crash()
+        world.host("n2").disk.empty()
+        if has_old_key:
+            world.host("n2").restart()
+            await asyncio.sleep(0.01)
+        steps = await announce_new_key(cluster, "n2")
+        world.host("n4").crash()
+        if state == "joining":
+            world.host("n2").restart()
+        with pytest.raises(Unavailable, match=reason):
+            await steps.wait_until_back(2)
+
+    result_of(scenario)
+
+
 async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: bool) -> None:
     steps = await announce_new_key(cluster, node)
     if wiped:

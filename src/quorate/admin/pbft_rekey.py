@@ -199,10 +199,18 @@ class Rekeying:
             return await inspector.wait_for_links(others, ANNOUNCE_S)
 
     async def wait_until_back(self, timeout_s: float) -> None:
-        """Wait until the replica authenticates with its new key. Raises Unavailable on timeout."""
+        """Wait until the replica serves clients with its new key. Raises Unavailable on timeout."""
         async with await self._inspector() as inspector:
-            if await inspector.wait_for_links({self._node}, timeout_s):
-                raise Unavailable(f"{self._node} did not start with its new key in time")
+            if not await inspector.wait_for_links({self._node}, timeout_s):
+                return
+        # An emptied disk admits no client until it votes. A report needs the new key, too.
+        for report in reports_in(await find_target(self._target).replicas()):
+            if report.node == self._node and report.role == messages.ReplicaRole.JOINING:
+                raise Unavailable(
+                    f"{self._node} has its new key, but was still joining at the timeout: "
+                    f"{report.problem}"
+                )
+        raise Unavailable(f"{self._node} did not start with its new key in time")
 
     async def pass_recovery_point(self, timeout_s: float) -> int:
         """Order no-op requests until the replica's old votes no longer matter.
