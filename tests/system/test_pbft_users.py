@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable
+from pathlib import Path
 from typing import Any, TypeVar
 from unittest import mock
 
@@ -68,6 +69,36 @@ def test_a_user_has_its_permissions_and_no_others() -> None:
                     await client.get("app/key")
                 with pytest.raises(Unauthenticated):
                     await client.put("app/key", "")
+
+    in_cluster(work)
+
+
+@pytest.mark.parametrize("is_replaced", [True, False])
+def test_a_denied_client_takes_a_new_token_from_its_file(is_replaced: bool, tmp_path: Path) -> None:
+    """The client is never idle, so only the denial can end its link. It keeps the link if the file
+    has no other token."""
+
+    async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
+        former = await new_user(root)
+        file = tmp_path / "app.quorate"
+        file.touch(0o600)
+        file.write_text(cluster.connection(former.secret).reveal())
+        async with AsyncClient(file) as app:
+            await app.put("app/key", "first")
+            if is_replaced:
+                token = await root.users.create_token("app")
+                file.write_text(cluster.connection(token.secret).reveal())
+            await root.users.revoke_token(former.id)
+            counts = cluster.servers["n1"].node.transport.counts
+            links = counts["links opened"]
+            with pytest.raises(Unauthenticated):
+                await app.put("app/key", "denied")
+            if is_replaced:
+                assert await app.compare_and_set("app/key", "first", "second")
+            else:
+                with pytest.raises(Unauthenticated):
+                    await app.get("app/key")
+                assert counts["links opened"] == links
 
     in_cluster(work)
 

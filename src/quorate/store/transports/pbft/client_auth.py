@@ -69,6 +69,10 @@ class ClientAuth:
         self._pin.check(self._endpoints[0], members.cluster)
         self._members = members
 
+    def has_new_token(self) -> bool:
+        """Return whether the token in the client's file has changed since `renew`."""
+        return self._pin.credentials().token != self._credentials.token
+
     def name(self, private_key: bytes) -> NodeId:
         """Return the name under which the client with this key acts as the token's user."""
         return client_name(private_key, self.members.cluster, self._credentials.token)
