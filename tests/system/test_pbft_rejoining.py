@@ -222,3 +222,29 @@ async def test_a_faulty_first_replica_cannot_make_an_empty_disk_vote(site: PbftS
     site.mount(["n3"], Volume.NONE)
     await asyncio.sleep(3)
     assert not site.label("n3").votes
+
+
+def test_a_founder_that_has_missed_the_restore_names_the_replica_that_it_needs() -> None:
+    """n4 meets only n1 and crashes. The others finish the restore and order a write. n4 cannot tell
+    that from a lie of n1 to a replaced disk, so it needs all three claims, and n2 is down."""
+
+    async def start(world: World) -> None:
+        site = RestoredSite(world)
+        with mock.patch.object(data_directory, "_read_store", return_value=site.backup):
+            site.mount(["n1", "n4"], PRODUCTION)
+            await asyncio.sleep(2)
+            assert "the other replicas of the restored cluster" in problem(site, "n4")
+            world.host("n4").crash()
+            site.mount(["n2", "n3"], PRODUCTION)
+            async with AsyncClient(site.members, timeout=30) as client:
+                await client.put("invoice", "paid")
+            world.host("n2").crash()
+            world.host("n4").restart()
+            await asyncio.sleep(2)
+            assert "waiting for n2 to vote" in problem(site, "n4")
+            world.host("n2").restart()
+            while site.label("n4").stage is not Stage.MEMBER:
+                await asyncio.sleep(0.1)
+
+    if (error := run_seed(start, 0).error) is not None:
+        raise error
