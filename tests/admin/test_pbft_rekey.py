@@ -248,6 +248,7 @@ async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: 
     await asyncio.sleep(1)
 
 
+@pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("n3 n4 n1 n2-False", "n3 n4 n1 n2-True")
 @pytest.mark.parametrize("signed", [False, True])
 @pytest.mark.parametrize("nodes", ["n3 n4", "n3 n4 n1 n2"])
