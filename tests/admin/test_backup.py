@@ -262,7 +262,7 @@ def test_the_command_in_the_error_of_a_fence_lets_new_holders_in(
     folder: Path, tmp_path: Path
 ) -> None:
     report = tmp_path / "report.csv"
-    from_the_future = mock.Mock(token=1 << 52, lineage=None)
+    from_the_future = mock.Mock(token=1 << 52, lineage=None, shared=False)
     with fence_file(report, from_the_future):
         pass
     with Client(folder, timeout=HANG_S) as client:

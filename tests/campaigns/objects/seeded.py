@@ -131,7 +131,7 @@ def _repeated_for_an_ended_call(commit: Any) -> Any:
 
 
 def _whatever_has_changed(delete: Any) -> Any:
-    return lambda machine_log, origin, _revision: delete(machine_log, origin, 1 << 62)
+    return lambda machine_log, origin, _, *fences: delete(machine_log, origin, 1 << 62, *fences)
 
 
 def _retrying_a_lost_response(delete: Any) -> Any:

@@ -3,6 +3,7 @@
 import json
 import re
 import runpy
+import shlex
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -79,7 +80,7 @@ def test_the_guide_restores_and_corrects_an_object_while_another_serves(
     for _, file, text in BLOCK.findall(guide):
         if file.strip():
             Path(file.strip()).write_text(text)
-    first, *commands = map(str.split, re.findall(r"^\$ (.*)", guide, re.MULTILINE))
+    first, *commands = map(shlex.split, re.findall(r"^\$ (.*)", guide, re.MULTILINE))
     bank = runpy.run_path(first[1], run_name="__main__")["Bank"]
     with Client(timeout=HANG_S) as client, client.replicated("checking", bank) as checking:
         for program, *words in commands:
