@@ -329,7 +329,9 @@ def test_a_misspelled_setting_is_rejected(monkeypatch: pytest.MonkeyPatch) -> No
         ({"QUORATE": {"ENDPOINTS": "host1"}}, "django import client"),
         ({"QUORATE": {"DATABASE": "default"}}, "django import client"),
         ({"QUORATE_URL": "host1"}, '"ENDPOINTS": QUORATE_URL'),
-        ({"QUORATE": {"ENDPOINTS": "./.quorate"}}, None),
+        ({"QUORATE": {"ENDPOINTS": None}}, "ENDPOINTS.* is None"),
+        ({"QUORATE": {"DATABASE": None}}, "DATABASE.* is None"),
+        ({"QUORATE": {"ENDPOINTS": "./.quorate", "DATABASE": None}}, None),
         ({"QUORATE": {"TIMEOUT": 9}, "QUORATE_URL": None, "QUORATE_LOCK": "mine"}, None),
     ],
 )
@@ -340,6 +342,29 @@ def test_the_default_folder_is_rejected_if_the_settings_name_another_store(
     monkeypatch.setattr(conf, "settings", SimpleNamespace(**values))
     with pytest.raises(UsageError, match=message) if message else contextlib.nullcontext():
         conf.reject_other_store(Path(".quorate").absolute())
+
+
+def test_a_relative_path_names_one_store_from_every_directory(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The command starts outside the project, as under cron."""
+    project = tmp_path / "project"
+    monkeypatch.chdir(tmp_path)
+
+    def store_of(endpoints: object, variable: str = "other") -> str:
+        monkeypatch.setenv("QUORATE", variable)
+        values = SimpleNamespace(QUORATE={"ENDPOINTS": endpoints}, BASE_DIR=project)
+        monkeypatch.setattr(conf, "settings", values)
+        conf.export_settings()
+        return os.environ["QUORATE"]
+
+    assert store_of("./store") == store_of(Path("store")) == str(project / "store")
+    for unchanged in "host1:7001", "postgresql://host1/shop", str(tmp_path):
+        assert store_of(unchanged) == unchanged
+    assert store_of("./store", variable="./store") == "./store"
+    (tmp_path / "store").mkdir()  # an earlier release may have kept the data here
+    with pytest.raises(UsageError, match="write the full path"):
+        store_of("./store")
 
 
 PLAIN_CLIENT = """

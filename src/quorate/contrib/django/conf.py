@@ -21,7 +21,7 @@ from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
 from quorate.recipes.keys.core import TEST_STORE_VARIABLE
 from quorate.store.config.default_folder import check_default_folder
-from quorate.store.config.location import default_location
+from quorate.store.config.location import default_location, locate
 from quorate.store.transports.namespaces import NAMESPACE_VARIABLE
 
 if TYPE_CHECKING:
@@ -59,11 +59,32 @@ def _store(endpoints: Any, database: Any, schema: Any) -> Any:
     if database is None:
         if schema is not None:
             raise InvalidValue("SCHEMA requires DATABASE; in a URL, write ?schema=NAME instead")
-        return endpoints
+        return _within_project(endpoints)
     if endpoints is not None:
         raise InvalidValue("ENDPOINTS and DATABASE both name the store; remove one of them")
     # Tests use a temporary store, and their settings often replace the database with SQLite.
     return None if TEST_STORE_VARIABLE in os.environ else url_of_alias(database, schema)
+
+
+def _within_project(endpoints: Any) -> Any:
+    """Let a relative path begin at BASE_DIR, unless it is the value of $QUORATE."""
+    # Otherwise a command that cron starts in the home directory would get a store of its own.
+    base_dir = getattr(settings, "BASE_DIR", None)
+    is_single = isinstance(endpoints, str | os.PathLike)
+    if base_dir is None or not is_single or endpoints == os.environ.get("QUORATE"):
+        return endpoints
+    try:
+        here, there = locate(endpoints), locate(endpoints, os.fspath(base_dir))
+    except UsageError:  # a URL, or a mistake that the client explains
+        return endpoints
+    if not (isinstance(here, str) and isinstance(there, str)) or here == there:
+        return endpoints
+    if os.path.exists(here) and os.path.realpath(here) != os.path.realpath(there):
+        raise InvalidValue(
+            f"ENDPOINTS is a relative path, which may mean {there} in BASE_DIR, or {here} in the "
+            "working directory; write the full path"
+        )
+    return there
 
 
 def store_is_in_database() -> bool:
@@ -76,7 +97,8 @@ def reject_other_store(default_folder: Path) -> None:
     """Raise UsageError if the settings name a store, but a client would use the default folder."""
     # The folder is private to each machine, so all machines would get the same lock at once.
     options = getattr(settings, "QUORATE", {})
-    endpoints = options.get("ENDPOINTS") if isinstance(options, Mapping) else None
+    options = options if isinstance(options, Mapping) else {}
+    endpoints = _within_project(options.get("ENDPOINTS"))
     if isinstance(endpoints, str | os.PathLike) and default_folder == Path(endpoints).absolute():
         return
     if endpoints is not None or store_is_in_database():
@@ -84,6 +106,11 @@ def reject_other_store(default_folder: Path) -> None:
             "this client does not read settings.QUORATE, and would use a store of its own; write "
             "`from quorate.contrib.django import client`. If you want a second store, pass "
             f"{str(default_folder)!r} to the client"
+        )
+    if keys := options.keys() & {"ENDPOINTS", "DATABASE"}:
+        raise UsageError(
+            f'settings.QUORATE["{max(keys)}"] is None, perhaps because an environment variable is '
+            f"not set; name the store, or remove the key to use the folder {default_folder}"
         )
     for name in filter(_GUESSED_STORE_SETTING.fullmatch, dir(settings)):
         if getattr(settings, name):
