@@ -74,12 +74,14 @@ def test_a_namespace_is_not_taken_to_limit_a_permission(
     for pattern in "*", "billing/*":
         error = quorate(f"role set viewer --namespace billing --read {pattern}", code=BAD_ARGUMENTS)
         assert "write 'billing/*'" in error
+    error = quorate("role set viewer --namespace billing --read invoices/*", code=BAD_ARGUMENTS)
+    assert "'billing/invoices/*'" in error
     with Client(cluster.connection_string, namespace="billing", timeout=HANG_S) as billing:
         with pytest.raises(InvalidValue, match="whole store"):
             billing.users.set_role("viewer", read=["*"])
         assert "viewer" not in [role.name for role in root.users.roles()]
         billing.users.set_role("viewer", read=["billing/*"])
-    quorate("role set billing --namespace billing --read shared/*")
+    quorate("role set billing --namespace billing")
     quorate("role set dashboard --read *")
 
 

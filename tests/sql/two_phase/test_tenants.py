@@ -28,9 +28,10 @@ def tenants(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]
         cluster.client(timeout=HANG_S) as root,
     ):
         connections = {}
+        root.users.set_role("shared", lock=["transactions"])
         for name in "billing", "search":
-            root.users.set_role(name, namespace=name, lock=["transactions"])
-            root.users.set(name, roles=[name])
+            root.users.set_role(name, namespace=name)
+            root.users.set(name, roles=[name, "shared"])
             secret = root.users.create_token(name).secret
             connections[name] = re.sub("//.*@", f"//{secret}@", cluster.connection_string)
         yield connections

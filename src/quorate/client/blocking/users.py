@@ -54,8 +54,8 @@ class Users:
         Args:
             name: The name of the role.
             namespace: A namespace in which the role grants the read, write and lock permissions for
-                all names. The other arguments grant additional permissions, and the names in them
-                are never relative to a namespace.
+                all names. It cannot be combined with the other arguments, whose names are never
+                relative to a namespace.
             read: The keys, objects, state machines, proposals and decision logs that the role's
                 users may read and watch.
             write: The keys, objects, state machines, proposals and decision logs that the role's
@@ -66,8 +66,8 @@ class Users:
         Raises:
             InvalidArgument: If the name is malformed or is `admin`, a permission is malformed, or a
                 permission in `write` begins with `quorate/`.
-            InvalidValue: If a permission is `"*"` or lies in `namespace`, although `namespace` is
-                given. Also if it is `"*"`, and this client has a namespace.
+            InvalidValue: If a permission is given together with `namespace`. Also if it is `"*"`,
+                and this client has a namespace.
         """
         self._loop.write(
             self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
