@@ -62,7 +62,11 @@ class Blocking(Transfers):
 
     def make(self, coordinator: Coordinator, order: Order) -> str | None:
         with Session() as session:
-            move = _retrying(coordinator, order)(lambda tx: self._move(tx.enlist(session), order))
+
+            @_retrying(coordinator, order)
+            def move(tx: GlobalTransaction) -> str:
+                return self._move(tx.enlist(session), order)
+
             return move()
 
     def make_without_quorate(self, order: Order) -> str:
@@ -89,8 +93,10 @@ class Asyncio(Transfers):
         self.databases = {"postgres": urls.postgres, "xa": f"{urls.xa}?ssl_disabled=true"}
 
     def make(self, coordinator: Coordinator, order: Order) -> str | None:
+        session = AsyncSession()
+
         @_retrying(coordinator, order)
-        async def move(tx: GlobalTransaction, session: AsyncSession) -> str:
+        async def move(tx: GlobalTransaction) -> str:
             tx.enlist(session)
             attempt = secrets.token_hex(8)
             for name, statement in _statements(order, attempt):
@@ -99,8 +105,8 @@ class Asyncio(Transfers):
             return attempt
 
         async def call() -> str | None:
-            async with AsyncSession() as session:
-                return await move(session)
+            async with session:
+                return await move()
 
         return self._loop.run_until_complete(call())
 
@@ -143,6 +149,7 @@ STYLES: dict[Style, Callable[[Urls], Transfers]] = {
 
 
 def _retrying(coordinator: Coordinator, order: Order) -> Any:
+    """Tellers of all styles share keys, so each decorates a `move` without arguments."""
     if order.key is None:
         return coordinator.retrying(attempts=1)
     return coordinator.retrying(attempts=ATTEMPTS, key=lambda *_: order.key)

@@ -41,7 +41,7 @@ def commit() -> Iterator[Any]:
 
 @pytest.fixture
 def tx(commit: Any) -> GlobalTransaction:
-    return GlobalTransaction(mock.Mock(), mock.Mock(), None)
+    return GlobalTransaction(mock.Mock(databases=[]), mock.Mock(), None)
 
 
 def target(kind: type | None = None, *, is_async: bool = False) -> Any:

@@ -136,15 +136,18 @@ def test_a_call_returns_only_the_result_of_an_attempt_that_committed(
 ) -> None:
     monkeypatch.setattr("quorate.sql.two_phase.commit.MARKER_WAIT_S", 60)
 
-    @coordinator.retrying(attempts=1, key=lambda key, _: key)
-    def buy(tx: Any, _key: str, order: int) -> int:
+    orders = iter(range(1, 5))  # each attempt takes the next number, as from a sequence
+
+    @coordinator.retrying(attempts=1, key=lambda key: key)
+    def buy(tx: Any, _key: str) -> int:
+        order = next(orders)
         write(accounts, tx, writes(accounts, first)[0])
         return order
 
-    with commit_is_lost(arrives=False, meanwhile=lambda: buy("cart 7", 2)):
-        assert buy("cart 7", 1) is None
-    with commit_is_lost(arrives=True, meanwhile=lambda: buy("cart 8", 4)):
-        assert buy("cart 8", 3) == 3
+    with commit_is_lost(arrives=False, meanwhile=lambda: buy("cart 7")):
+        assert buy("cart 7") is None
+    with commit_is_lost(arrives=True, meanwhile=lambda: buy("cart 8")):
+        assert buy("cart 8") == 3
     assert sum(accounts.moved()) == 2
 
 

@@ -111,7 +111,7 @@ def call(*attempts: Any, key: str | None = "key", is_async: bool = False) -> Any
         result = asyncio.run(retrying()) if is_async else retrying()
     except Exception as error:
         result = error
-    assert begin.mock_calls == [mock.call(key=key)] * len(attempts)
+    assert begin.mock_calls == [mock.call(key=key, call=mock.ANY)] * len(attempts)
     return result
 
 

@@ -46,6 +46,7 @@ Where to read
 Start with `decision_log` and `commit`, then read `recovery` and `garbage_collector`. The rest:
 
 - `coordinator`, `global_transaction`, `retries` and `errors` are the public API.
+- `keyed_call` tells a retry from another request with the same idempotency key.
 - `participant` is the interface for other resources, which `participant_adapter` calls, and
   `file_directory` implements.
 - `enlistment` keeps SQLAlchemy and Django in step with a transaction.

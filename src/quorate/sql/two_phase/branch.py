@@ -81,16 +81,16 @@ class Branch:
         with self._own_statements():
             return self.dialect.database_id()
 
-    def claim(self, key_id: str) -> bool:
-        """Insert an idempotency key. Return False if this database has already committed the key.
+    def claim(self, *ids: str) -> bool:
+        """Insert an idempotency key, and any `KeyedCall`. Return False if it is already committed.
 
         If a concurrent transaction has inserted the same key, this waits for it to end, and raises
         KeyLocked if that takes too long.
         """
-        row = f"'{key_id}', {self.dialect.now}"
+        rows = ", ".join(f"('{id}', {self.dialect.now})" for id in ids)
         try:
             with self._own_statements():
-                self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES ({row})")
+                self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES {rows}")
         except Exception as error:
             if error_code(error) == self.dialect.duplicate_key:
                 return False

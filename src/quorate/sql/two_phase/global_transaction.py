@@ -24,6 +24,7 @@ from quorate.sql.two_phase.enlistment import (
 )
 from quorate.sql.two_phase.errors import DatabaseUnsuitable, HeuristicMixed, InDoubt
 from quorate.sql.two_phase.ids import key_id
+from quorate.sql.two_phase.keyed_call import KeyedCall
 from quorate.sql.two_phase.participant import AnyParticipant, AsyncParticipant, Participant
 from quorate.sql.two_phase.recovery import Outcome
 
@@ -46,10 +47,13 @@ class GlobalTransaction:
     Created by `Coordinator.transaction`, which describes the exceptions that the block can raise.
     """
 
-    def __init__(self, services: Services, timeouts: Timeouts, key: str | None) -> None:
+    def __init__(
+        self, services: Services, timeouts: Timeouts, key: str | None, call: KeyedCall | None = None
+    ) -> None:
         self._services = services
         self._timeouts = timeouts
         self._key_id = None if key is None else key_id(key)
+        self._call = call
         self._commit: Commit | None = None
         self._resources: list[Resource] = []
         self._enlisted: list[object] = []
@@ -199,7 +203,7 @@ class GlobalTransaction:
         self._reminder.dismiss()
         if self._commit is not None:
             raise UsageError("a transaction cannot be reused; call transaction() again")
-        self._commit = Commit(self._services, self._timeouts, self._key_id, offload)
+        self._commit = Commit(self._services, self._timeouts, self._key_id, offload, self._call)
         self._is_open = True
         return self
 

@@ -1,0 +1,164 @@
+"""An idempotency key belongs to one call of a retrying function."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import UserDict
+from dataclasses import dataclass
+from typing import Any
+from unittest import mock
+
+import pytest
+from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, Session, mapped_column
+
+from quorate import InvalidType, InvalidValue
+from quorate.sql import Aborted, Coordinator
+from quorate.sql.two_phase.branch import Branch, KeyLocked
+from quorate.sql.two_phase.databases import Database
+from quorate.sql.two_phase.ids import is_key_id, key_id
+from quorate.sql.two_phase.keyed_call import KeyedCall
+from support.sql.two_phase.accounts import WITHDRAW, Accounts
+
+
+@pytest.fixture
+def pay(accounts: Accounts, coordinator: Coordinator) -> Any:
+    """Moves 1 on each call that runs. All calls have the key "7"."""
+
+    @coordinator.retrying(backoff=0, key=lambda *_, **__: "7")
+    def pay(tx: Any, price: int, session: Any = None) -> str:
+        accounts.move(tx)
+        return "paid"
+
+    return pay
+
+
+@pytest.mark.slow
+def test_only_a_retry_is_skipped(accounts: Accounts, coordinator: Coordinator, pay: Any) -> None:
+    """The refund looks the key up in MariaDB, and hides the error within its block."""
+
+    @coordinator.retrying(key=lambda _: "7")
+    def refund(tx: Any, price: int) -> None:
+        with pytest.raises(InvalidValue):
+            tx.enlist(accounts.connect(accounts.mariadb))
+
+    assert [pay(20, Session()), pay(session=Session(), price=20), pay(20)] == ["paid", None, None]
+    with pytest.raises(InvalidValue, match="other arguments"):
+        pay(30)
+    with pytest.raises(InvalidValue, match="another function than refund"):
+        refund(20)
+    assert accounts.moved() == (1, 1)
+
+
+def test_a_coroutine_is_checked_too(accounts: Accounts, coordinator: Coordinator) -> None:
+    import psycopg
+
+    @coordinator.retrying(key=lambda _: "7")
+    async def pay(tx: Any, price: int) -> str:
+        await (await tx.enlist(connection)).execute(WITHDRAW.format(0))
+        return "paid"
+
+    async def main() -> None:
+        nonlocal connection
+        async with await psycopg.AsyncConnection.connect(accounts.postgres.url()) as connection:
+            assert [await pay(20), await pay(20)] == ["paid", None]
+            with pytest.raises(InvalidValue, match="other arguments"):
+                await pay(30)
+
+    connection: Any = None
+    asyncio.run(main())
+
+
+def test_a_key_without_a_call_matches_every_call(
+    accounts: Accounts, coordinator: Coordinator, pay: Any
+) -> None:
+    """0.1.0 stores only the key, as a `with` block does, and it finds the key of a later call."""
+    accounts.postgres.sql(f"INSERT INTO quorate_keys VALUES ('{key_id('7')}', 0)")
+    assert pay(20) is None
+    accounts.postgres.sql("DELETE FROM quorate_keys")
+    assert pay(20) == "paid"
+    with coordinator.transaction(key="7") as tx:
+        accounts.move(tx)
+    assert tx.repeated
+
+
+def test_a_rejection_ends_the_doubt_about_a_locked_key(pay: Any) -> None:
+    """The first attempt waits in vain for the other request, and the second finds it committed."""
+    pay(20)
+    locked = mock.patch.object(Branch, "claim", side_effect=[KeyLocked(), False])
+    with locked, pytest.raises(InvalidValue, match="other arguments"):
+        pay(30)
+
+
+def test_a_failed_comparison_is_not_taken_for_a_retry(pay: Any) -> None:
+    pay(20)
+    with mock.patch.object(Database, "keys_between", side_effect=OSError), pytest.raises(Aborted):
+        pay(30)
+
+
+def test_a_lost_commit_is_not_taken_for_a_repeat_of_another_request(
+    accounts: Accounts, coordinator: Coordinator
+) -> None:
+    """The COMMIT of the price 20 is lost, and the price 30 commits the key in the meantime."""
+
+    @coordinator.retrying(key=lambda _: "7")
+    def pay(tx: Any, price: int) -> None:
+        tx.enlist(accounts.connect(accounts.postgres)).execute(WITHDRAW.format(0))
+
+    def lose(branch: Branch) -> None:
+        patch.undo()
+        branch.abandon()
+        pay(30)
+        raise ConnectionResetError
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Branch, "commit", lose)
+        with pytest.raises(InvalidValue, match="other arguments"):
+            pay(20)
+    assert accounts.moved() == (1, 0)
+
+
+@pytest.mark.parametrize(("key", "error"), [(None, InvalidType), ("", InvalidValue)])
+def test_a_missing_key_is_rejected(coordinator: Coordinator, key: Any, error: Any) -> None:
+    with pytest.raises(error, match="key function must return"):
+        coordinator.retrying(key=lambda: key)(lambda _: pytest.fail("it runs"))()
+    with pytest.raises(InvalidType, match="must be a function"):
+        coordinator.retrying(key=key or "")
+
+
+@dataclass
+class Cart:
+    price: int
+    session: Any = None
+
+
+class Base(MappedAsDataclass, DeclarativeBase):
+    pass
+
+
+class Row(Base):
+    __tablename__ = "rows"
+    id: Mapped[int] = mapped_column(primary_key=True)
+
+
+def id_of(*args: Any) -> str:
+    return KeyedCall.of("7", lambda tx, value: None, args, {}).id
+
+
+def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
+    """The UserDict stands for a web request, which may be a Mapping."""
+    assert id_of([Cart(20, Session())]) == id_of([Cart(20, Session())])
+    assert id_of([Cart(20, Session())]) != id_of([Cart(30, Session())])
+    assert id_of(Row(1)) == id_of(Row(2)) == id_of(UserDict(port=1))
+
+
+def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
+    assert id_of(20) == "k1.59f7338dafe38a62a73658832481087122572335"
+    assert is_key_id(id_of(20))
+
+
+def test_arguments_that_cannot_be_compared_match_all_others() -> None:
+    unknown, known = KeyedCall("7", "pay", 0), KeyedCall("7", "pay", 5)
+    unknown.require_retry_of([known.id])
+    known.require_retry_of([unknown.id])
+    with pytest.raises(InvalidValue, match="another function"):
+        unknown._replace(name="refund").require_retry_of([known.id])
