@@ -16,7 +16,7 @@ from quorate import AsyncClient, IncompatibleVersion
 from quorate.admin.status import cluster_status
 from quorate.kernel import Message
 from quorate.protocols.byzantine.pbft.messages import Commit, Decision, PrePrepare, Request
-from quorate.store.api.pbft.labels import Stage
+from quorate.store.api.pbft.labels import Stage, StoreLabel
 from quorate.store.api.pbft.signed_config import new_private_key, signed_by
 from quorate.store.replication.pbft.execution import NEW_ID_PREFIX
 from quorate.store.transports.pbft.quorum_connection import PbftConnector
@@ -122,6 +122,33 @@ async def test_a_move_ends_although_its_primary_dies(site: PbftSite) -> None:
     site.world.host("n1").crash()
     assert site.label("n3").stage is Stage.FORK
     await put(site, "moved")
+
+
+@on_site
+async def test_a_faulty_member_cannot_shut_out_the_last_fork(site: PbftSite) -> None:
+    """The primary n1 leaves n4 out of the change of the id, and later sends nothing but its label.
+    n2 restarts, so that n3 alone can report that batch. The next view then needs n4, although n2
+    and n3 are connected to a quorum of members, and accept no fork's scope."""
+    await start_copies(site)
+    while Volume.COPY not in site.servers["n1"]:
+        await asyncio.sleep(0.001)
+    ignored = {"n4"}
+    rewrites(
+        site.servers["n1"][Volume.COPY],
+        lambda to, m: None if to in ignored and type(m) is not StoreLabel else m,
+    )
+    while not site.label("n2").history.parent_id:
+        await asyncio.sleep(0.0002)
+    site.world.host("n4").crash()
+    assert site.label("n4").stage is Stage.FORK
+    await put(site, "moved")
+    ignored.update(site.names)
+    site.world.host("n2").crash()
+    for name in ("n2", "n4"):
+        site.world.host(name).restart()
+    async with AsyncClient(site.members, timeout=20) as client:
+        await client.put("other", "key")
+        assert await purpose(client) == "moved"
 
 
 @on_site

@@ -82,6 +82,13 @@ def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneRepl
         (COPY, (COPY, COPY, OTHER), FORK),
         (COPY, (COPY, COPY, RENAMED), COPY),  # n4 has the volume of a rehearsal
         (COPY, (COPY, COPY, replace(COPY, scope="")), COPY),  # n4 has Quorate 0.1
+        (FORK, (RENAMED, RENAMED), RENAMED),
+        (FORK, (RENAMED, FORK, FORK), FORK),  # n2 may have invented the id
+        (FORK, (RENAMED, replace(RENAMED, history=replace(MOVED, store_id=5))), FORK),
+        (FORK, (RENAMED, replace(RENAMED, stage=Stage.LEARNER)), FORK),
+        (FORK, (MEMBER, MEMBER), FORK),
+        (FORK, (OTHER, OTHER), FORK),
+        (COPY, (RENAMED, RENAMED), COPY),
         (MEMBER, (RENAMED, RENAMED, RENAMED), MEMBER),
     ],
 )
