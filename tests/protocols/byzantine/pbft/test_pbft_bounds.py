@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec import msgpack
@@ -16,7 +17,7 @@ from quorate._util.msgpack_scan import scan
 from quorate.errors import UsageError
 from quorate.kernel import Authenticated, Ignore, Map, Message, Receive, Send, Signed, Timeout
 from quorate.properties.replication import Performed
-from quorate.protocols.byzantine.pbft import bounds, new_view, replica
+from quorate.protocols.byzantine.pbft import bounds, new_view, replica, resend_limit
 from quorate.protocols.byzantine.pbft.bounds import PROPOSALS_MAX, TEXT_LENGTH_MAX, is_bounded
 from quorate.protocols.byzantine.pbft.messages import (
     Checkpoint,
@@ -229,6 +230,17 @@ def test_a_backup_parks_only_the_most_urgent_unverified_batches(
     assert sorted(table.actors["r2"].unverified) == [2, 3]
     table.say("r3", "r2", Prepare(0, 4, batch_digest((forged,))))
     assert sends(table.say("r1", "r2", ordered(forged, seq=4)))
+
+
+def test_a_parked_batch_is_measured_only_once() -> None:
+    """A faulty primary parks four batches. If each message had all of them measured again, one
+    frame of tiny messages would block a backup with a full window for a second."""
+    forged = Authenticated("c1", Operation("c1", 1, b""), ())
+    table = cast()
+    with mock.patch.object(resend_limit, "message_bytes", return_value=1) as measure:
+        for seq in (1, 2, 3, 4):
+            table.say("r1", "r2", ordered(forged, seq=seq))
+    assert measure.call_count == len(table.actors["r2"].unverified) == 4
 
 
 def test_a_backup_can_park_a_pipeline_of_the_largest_batches() -> None:
