@@ -200,7 +200,7 @@ async def test_replicas_resume_on_a_file_system_whose_inode_numbers_change(
                 await asyncio.sleep(0.001)
             await asyncio.sleep(world.draw.choice((0, 0.005, 0.05)))
         site.mount(site.names, PRODUCTION)
-    assert len(await call(site, "range", "write/")) == 3
+    assert len(await call(site, "range", "write/", "write0")) == 3
 
 
 # As real processes.
