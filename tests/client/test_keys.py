@@ -308,6 +308,25 @@ async def test_a_deletion_spares_reserved_keys_unless_it_begins_among_them(world
 
 
 @simulate(seeds=1)
+async def test_a_limited_deletion_returns_0_only_if_no_key_is_left(world: World) -> None:
+    """The key before `quorate/` takes the whole limit of 1, but another client deletes it between
+    the count and the deletion. A loop that ends at 0 must still reach the key after `quorate/`."""
+    start_service(world)
+    async with AsyncClient() as client, AsyncClient() as other:
+        await client.txn(then=[Key("a").put(""), Key("z").put("")])
+        page = ClientCore.page
+
+        async def page_and_delete(*arguments: Any) -> Any:
+            counted = await page(*arguments)
+            await other.delete("a")
+            return counted
+
+        with mock.patch.object(ClientCore, "page", page_and_delete):
+            assert [await client.delete_range(prefix="", limit=1) for _ in range(2)] == [1, 0]
+        assert await client.delete_range(end="quorate/z", limit=1) == await client.count() == 0
+
+
+@simulate(seeds=1)
 async def test_a_transaction_is_true_only_if_its_conditions_held(world: World) -> None:
     """Two users claim one name with `if client.txn(…):`, and only the first gets it."""
     start_service(world)
