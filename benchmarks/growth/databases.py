@@ -7,6 +7,7 @@ import sqlite3
 from collections.abc import Callable
 from functools import partial
 from typing import Any
+from unittest import mock
 
 import quorate
 import quorate.sql
@@ -14,9 +15,10 @@ from benchmarks.growth.bench import BOTH, TIMEOUT_S, Bench, Interface, scenario
 from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.outbox.batches import RowBatches
-from quorate.sql.outbox.table import NEVER
+from quorate.sql.outbox.schema import now_ms
 
 FAILED = 120
+BACKOFF_MS = 3_600_000
 
 
 async def start_servers(bench: Bench) -> dict[str, Callable[[], Any]]:
@@ -75,17 +77,18 @@ async def relay_after_outage(bench: Bench, n: int, name: str, connect: Callable[
             box.send(db, number, key=f"new order {number}")
             db.commit()
             await bench.until(lambda: len(calls) > n + number)  # noqa: B023
-    db.cursor().execute("UPDATE quorate_outbox SET due = number WHERE failures > 0")
-    db.commit()
-    with bench.row(f"20n retries while all are due on {name}"):
-        await bench.until(lambda: len(calls) > 21 * n)
-    await resolve(stop())
+    # The relay's clock is set forward. After an UPDATE of all due times, the row would mostly
+    # measure how the database purges the old versions, which no real retry causes.
+    with mock.patch("quorate.sql.outbox.table.now_ms", return_value=now_ms() + 2 * BACKOFF_MS):
+        with bench.row(f"20n retries while all are due on {name}"):
+            await bench.until(lambda: len(calls) > 21 * n)
+        await resolve(stop())
 
 
 def add_failed(db: Any, name: str, count: int) -> None:
-    """Insert dead messages directly. Every hundredth has a further message waiting behind it."""
-    sql, stored = adapt(db), storage_name(name)
-    rows = [(f"failed {i}", stored, f"{stored}/{i}", "0", 0, NEVER, 1) for i in range(count)]
+    """Insert messages that await a retry. Every hundredth has a further message behind it."""
+    sql, stored, due = adapt(db), storage_name(name), now_ms() + BACKOFF_MS
+    rows = [(f"failed {i}", stored, f"{stored}/{i}", "0", 0, due + i, 1) for i in range(count)]
     rows += [(f"next {i}", stored, f"{stored}/{i}", "0", 0, 0, 0) for i in range(0, count, 100)]
     batches = RowBatches(sql, "quorate_outbox", "id", index="id")
     sql.run(batches.insert("id, outbox, key_name, payload, created, due, failures", rows))
