@@ -6,6 +6,7 @@ import contextlib
 import sqlite3
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -64,6 +65,10 @@ def test_no_message_overtakes_one_of_its_key(
         waiting = OUTBOX.send(connection, "waiting without a key")
         sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", LATER, waiting))
         OUTBOX.send(connection, "without a key")
+        if sql.dialect is Dialect.MYSQL and not has_index:  # one query takes all in their order
+            retried = ["late 1", "late 2", "early 1", "early 2"]
+            assert due(sql, 100) == [*retried, "free 1", "free 2", "without a key"]
+            return
         assert due(sql, 1) == ["early 1"]
         assert sorted(due(sql, 3)) == ["early 1", "free 1", "late 1"]
         assert due(sql, 100)[2:] == ["free 1", "free 2", "without a key"]
@@ -113,6 +118,29 @@ def test_a_batch_costs_the_same_beside_ten_times_as_many_failed_messages(
             due(sql, 100)  # the first scan of an index also visits the deleted rows
             costs.append(work_of_a_batch(connection))
     assert 0 < costs[1] <= 1.5 * costs[0]
+
+
+@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+def test_mysql_skips_the_backlog_of_a_blocked_key_without_reading_its_rows(
+    kind: str, request: pytest.FixtureRequest
+) -> None:
+    """300 messages wait behind a dead one. Fetching each of their rows would double the cost of a
+    poll, so the plan may reach the table only by the number of a message that was chosen."""
+    with outbox_in(kind, request) as connection:
+        sql, plans = adapt(connection), []
+        dead, *_ = [OUTBOX.send(connection, number, key="stuck") for number in range(301)]
+        sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", NEVER, dead))
+        fetch = sql.fetch
+
+        async def explaining(query: str, *parameters: object) -> Any:
+            if "due = 0" in query:
+                plans.extend(await fetch(f"EXPLAIN {query}", *parameters))
+            return await fetch(query, *parameters)
+
+        with mock.patch.object(sql, "fetch", explaining):
+            assert due(sql, 100) == []
+    [extra] = [plan[-1] for plan in plans if plan[2] == "message"]
+    assert "Using index" in extra.split("; ")
 
 
 def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(

@@ -98,9 +98,9 @@ async def delete_up_to(self: MessageTable, ids: Sequence[str]) -> None:
             await self._sql.execute(f"DELETE FROM {MESSAGES} WHERE number <= ?", number)
 
 
-def only_claims_block(self: MessageTable, _after: int) -> tuple[object, ...]:
+def only_claims_block(self: MessageTable, _after: int, **kind: bool) -> tuple[object, ...]:
     """Let a key wait only for its claimed messages, because none is due after `NEVER`."""
-    return key_parameters(self, NEVER)
+    return key_parameters(self, NEVER, **kind)
 
 
 MUTANTS = {
