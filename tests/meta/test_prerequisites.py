@@ -100,7 +100,7 @@ def test_only_a_missing_prerequisite_excuses_a_test(
 def test_the_gate_of_ci_is_strict(tmp_path: Path) -> None:
     install(tmp_path, "make", script='echo "$@" "$QUORATE_TEST_STRICT"')
     environment = {"PATH": os.pathsep.join([str(tmp_path), *os.get_exec_path()])}
-    assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"lint test-all 1\n"
+    assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"test-all 1\nlint 1\n"
 
 
 def test_no_test_runs_a_prerequisite_by_its_bare_name() -> None:
