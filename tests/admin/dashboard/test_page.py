@@ -279,7 +279,8 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         for name in ("audit", "payroll"):
             answer = page.request.post(f"{page.url}api/pause-job", data={"job": name})
             assert answer.json()["error"]["code"] == "PERMISSION_DENIED"
-        assert [job.name for job in root.jobs.list() if job.paused] == ["shop-report"]
+        paused = {job.name for job in root.jobs.list() if job.paused}  # also those of other tests
+        assert paused & {"shop-report", "audit", "payroll"} == {"shop-report"}
 
         root.users.revoke_token(token.id)
         expect(page.locator("#jobs")).to_contain_text("Not authenticated")

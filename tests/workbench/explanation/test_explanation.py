@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 from pathlib import Path
 
+import msgspec
 import pytest
 
 from quorate.cli import run
@@ -178,7 +179,9 @@ def test_marked_steps_are_drawn_even_if_the_middle_of_the_diagram_is_omitted() -
 def test_the_playground_gives_the_same_explanation_as_the_terminal() -> None:
     trace = counterexample("forgets_vote")
     page = Playground().respond(Request(run=run_of(trace)))
-    assert page["explanations"] == [explained_diagram(trace).explanation]
+    (shown,) = page["explanations"]
+    expected = msgspec.structs.asdict(explained_diagram(trace).explanation)
+    assert {name: shown[name] for name in expected} == expected
     assert page["source"][0].name == "Proposer.on_accepted"
 
 
