@@ -102,7 +102,10 @@ class Cluster(pbft.Cluster):
             after = self._abstain(after, event)
         for effect in effects:
             if type(effect) is Send:
-                require(type(effect.msg) not in VOTES, "a replica that abstains casts no vote")
+                # A copy may repeat the NewView that its original has stored and sent. That is no
+                # new vote: the network could deliver the original's message again, too.
+                is_new_vote = type(effect.msg) in VOTES and effect.msg != before.new_view
+                require(not is_new_vote, "a replica that abstains casts no vote")
                 self._ledger.note_abstainer(after.me, effect.msg)
             elif type(effect) is Emit:
                 self._ledger.check_output(effect.output)
