@@ -6,6 +6,7 @@ the backup of a cluster of commit 555d634a. Each JSON file says what its store h
 
 from __future__ import annotations
 
+import itertools
 import re
 import shlex
 import shutil
@@ -54,9 +55,13 @@ def command_in(error):
 def test_a_folder_names_the_commands_that_bring_its_data_over(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     shutil.unpack_archive(EARLIER / "folder.zip", "old")
+    timeouts = (2**attempt for attempt in itertools.count())
 
     def explanation():  # a call may time out before the folder's server has started, and failed
-        with pytest.raises(QuorateError) as raised, Client("./old", timeout=1) as client:
+        with (
+            pytest.raises(QuorateError) as raised,
+            Client("./old", timeout=next(timeouts)) as client,
+        ):
             client.get("first/colour")
         return "--survivor" in str(raised.value) and str(raised.value)
 
