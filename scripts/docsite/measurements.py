@@ -407,7 +407,17 @@ def _locks() -> Parts:
         "longest": "late_max_s",
         "a new worker serves (s)": "start_s",
     }
+    shards = load_result("shards")
+    joins = {
+        "": "system",
+        "shards moved": "moved",
+        "shards interrupted": "interrupted",
+        "without an owner (s): sum": "without_owner_shard_s",
+        "longest": "longest_without_owner_s",
+    }
     return {
+        "shards": shards,
+        "joins": _table_of(shards["joins"], joins),
         "fleets": _table_of(fleets["rows"], columns),
         "fleets_machine": fleets["machine"],
         "fleets_loads": [row["load"] for row in fleets["rows"]],
