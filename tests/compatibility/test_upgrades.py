@@ -10,6 +10,7 @@ import contextlib
 import itertools
 import json
 import os
+import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
@@ -188,9 +189,14 @@ def test_a_folders_older_server_makes_way(
 ) -> None:
     with folder_in(tmp_path) as folder:
 
+        def reported_versions() -> list[str]:
+            # The old release asks, because this process would itself replace an older server.
+            status = folder.command(old, "status", "--json").stdout
+            return re.findall(r'"version": ?"([^"]+)"', status)
+
         def server_version() -> str:
             folder.wait_for_rounds()
-            return wait_until(folder.reports)["n1"].version
+            return wait_until(reported_versions)[0]
 
         folder.start_program("old", old)
         assert server_version() == old.version
