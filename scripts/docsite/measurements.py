@@ -15,7 +15,7 @@ from typing import Any
 
 import msgspec
 
-from docsite import RESULTS, object_jobs, overload
+from docsite import RESULTS, growth, object_jobs, overload
 from docsite.cluster_jobs import ClusterComparison, with_tasks
 from docsite.markup import block, printed, span, table
 from docsite.results import grouped, load_result, page_with_origins
@@ -59,6 +59,7 @@ def pages() -> dict[str, str]:
         ),
         "overload": overload.parts,
         "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
+        "growth": growth.parts,
         "byzantine": _byzantine,
         "workbench": lambda: _campaigns() | _studies(),
     }
