@@ -1,12 +1,10 @@
-"""The search for an order: compared with all orders, on recorded histories, and at its limits."""
+"""The search for an order: compared with all orders, on long histories, and at its limits."""
 
 from __future__ import annotations
 
 import contextlib
 import itertools
-import random
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -26,12 +24,8 @@ from quorate.workbench.history import (
     RecordedOperation,
     Register,
     check_history,
-    read_history,
-    report,
 )
-
-GOLDEN = Path(__file__).parent / "etcd-histories"
-VERDICTS: dict[str, bool] = msgspec.json.decode((GOLDEN / "verdicts.json").read_bytes())
+from support.register_histories import linearizable_history, operation
 
 ITEMS = [("x", revision, revision, 1) for revision in (1, 2, 3)]
 CALLS: dict[str, list[tuple[str, Any]]] = {
@@ -78,20 +72,6 @@ def results(model: Model, name: str, argument: Any) -> list[Any]:
             model.step(model.initial, name, argument, result)
             found.append(result)
     return found
-
-
-def operation(
-    name: str, argument: Any, result: Any, called: int, returned: int | None, key: Any = None
-) -> RecordedOperation:
-    return RecordedOperation(
-        process=called,
-        name=name,
-        argument=argument,
-        result=UNKNOWN if returned is None else result,
-        key=key,
-        called=called,
-        returned=returned,
-    )
 
 
 @st.composite
@@ -199,58 +179,15 @@ def test_objects_of_different_keys_are_checked_separately(
     assert outcome.parts == len({op.key for op in history})
 
 
-@pytest.mark.parametrize("name", sorted(VERDICTS))
-def test_a_history_of_etcd_is_judged_as_porcupine_judges_it(name: str) -> None:
-    outcome = check_history(read_history(GOLDEN / name), CasRegister())
-    assert outcome.verdict == ("holds" if VERDICTS[name] else "violated")
-    assert (outcome.counterexample is None) == VERDICTS[name]
-
-
-def many(count: int, keys: int, clients: int, seed: int) -> list[RecordedOperation]:
-    """A history of sequential clients on correct registers."""
-    draw = random.Random(seed)
-    values: dict[int, Any] = {}
-    free = list(range(clients))
-    running: list[tuple[int, str, Any, int, int, Any]] = []
-    history: list[RecordedOperation] = []
-    clock = itertools.count()
-    while len(history) < count:
-        begins = free and len(history) + len(running) < count
-        if begins and (not running or draw.random() < 0.5):
-            client = free.pop(draw.randrange(len(free)))
-            key, value, old = draw.randrange(keys), draw.randrange(5), draw.randrange(5)
-            name, argument = draw.choice([("read", None), ("write", value), ("cas", (old, value))])
-            # It takes effect at its beginning or at its end.
-            result = effect(values, key, name, argument) if draw.random() < 0.5 else effect
-            running.append((client, name, argument, key, next(clock), result))
-        else:
-            client, name, argument, key, called, result = running.pop(draw.randrange(len(running)))
-            if result is effect:
-                result = effect(values, key, name, argument)
-            history.append(operation(name, argument, result, called, next(clock), key))
-            free.append(client)
-    return history
-
-
-def effect(values: dict[int, Any], key: int, name: str, argument: Any) -> Any:
-    held = values.get(key)
-    if name == "read":
-        return held
-    if name == "cas" and held != argument[0]:
-        return False
-    values[key] = argument if name == "write" else argument[1]
-    return True
-
-
 def test_a_long_history_takes_hardly_more_steps_than_it_has_operations() -> None:
-    history = many(10_000, keys=50, clients=10, seed=1)
+    history = linearizable_history(10_000, keys=50, clients=10, seed=1)
     outcome = check_history(history, CasRegister())
     assert (outcome.verdict, outcome.parts, outcome.operations) == ("holds", 50, 10_000)
     assert outcome.steps < 2 * len(history)
 
 
 def test_a_read_that_is_wrong_in_a_long_history_is_found() -> None:
-    history = many(10_000, keys=50, clients=10, seed=2)
+    history = linearizable_history(10_000, keys=50, clients=10, seed=2)
     at = max(i for i, op in enumerate(history) if op.name == "read")
     history[at] = msgspec.structs.replace(history[at], result=99)
     outcome = check_history(history, CasRegister())
@@ -271,7 +208,7 @@ class Costly(CasRegister):
 
 
 def test_backtracking_does_not_build_reports() -> None:
-    history = many(2_000, keys=1, clients=5, seed=3)
+    history = linearizable_history(2_000, keys=1, clients=5, seed=3)
     assert check_history(history, Costly()).steps > len(history)
     assert Costly.count == 0
     history.append(operation("read", None, 99, 9_000, 9_001))
@@ -393,11 +330,3 @@ def test_read_only_operations_do_not_change_the_state(model: Model, data: st.Dat
         if after is not None:
             assert after == state or not model.is_read_only(name, argument, result)
             state = after
-
-
-def test_a_report_fits_80_columns_and_ends_with_the_violation() -> None:
-    text = report(check_history(read_history(GOLDEN / "etcd_000.log"), CasRegister()))
-    assert max(map(len, text.splitlines())) <= 80
-    assert "violated" in text
-    assert "The longest order found has 28 of the 49 operations that returned" in text
-    assert text.splitlines()[-1] == "    ✗  process 11: read → 2, from 85 to 86"
