@@ -33,7 +33,7 @@ def work(run: quorate.ShardRun) -> None:
                 task = board.call(Board.claim, lane, agent)
                 image = render(task.scene, flags.read_local(lambda it: it.denoise))
                 board.call(Board.finish, lane, image)
-                print("finished", task.id, image, flush=True)
+                print(f"finished {task.id} {image}", flush=True)
 
 
 if __name__ == "__main__":

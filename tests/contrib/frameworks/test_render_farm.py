@@ -7,6 +7,7 @@ import importlib
 import json
 import os
 import pstats
+import re
 import shutil
 import signal
 import sys
@@ -25,6 +26,12 @@ from support.simulator import World, simulate, start_service
 from support.waiting import wait_until
 
 FARM = ROOT / "examples/render_farm"
+FINISH = "board.call(Board.finish, lane, image)"
+REPORTING_FINISH = f"""try:
+                    {FINISH}
+                except quorate.LockLost:
+                    print("[rejected]", flush=True)
+                    raise"""
 
 
 @pytest.fixture
@@ -54,7 +61,8 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
     shutil.copytree(FARM, project.folder, dirs_exist_ok=True)
     source, gate = project.folder / "agent.py", project.folder / "gate"
     wait = "while os.path.exists('gate') or (scene.endswith('1') and os.path.exists('late')):"
-    source.write_text(source.read_text().replace("time.sleep(0.5)", f"{wait} time.sleep(0.05)"))
+    text = source.read_text().replace("time.sleep(0.5)", f"{wait} time.sleep(0.05)")
+    source.write_text(text.replace(FINISH, REPORTING_FINISH))
     gate.touch()
     (project.folder / "late").touch()
     killed, frozen, survivor = agents = [project.start("agent.py") for _ in range(3)]
@@ -78,7 +86,9 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
     for lane in range(8):
         for number in range(2):
             board.call(farm.Board.submit, users[lane], f"scene-{lane}-{number}")
-    wait_until(lambda: all(map(claims_of, agents)))
+    wait_until(lambda: sum(map(claims_of, agents)) == 8)
+    late_calls = claims_of(frozen)
+    assert late_calls
 
     killed.kill()
     os.kill(frozen.pid, signal.SIGSTOP)
@@ -87,7 +97,7 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
         wait_until(lambda: sum(bool(task.image) for task in tasks()) == 8)
     finally:
         os.kill(frozen.pid, signal.SIGCONT)
-    wait_until(lambda: "was lost while in use" in frozen.output)
+    wait_until(lambda: frozen.output.count("[rejected]") >= late_calls)
     (project.folder / "late").unlink()
     wait_until(lambda: all(task.image for task in tasks()))
     assert [task.image for task in tasks()] == [f"{task.scene}.png" for task in tasks()]
@@ -105,9 +115,8 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
     wait_until(renders_denoised)
     for agent in frozen, survivor:
         agent.stop()
-    lines = [line.split() for agent in agents for line in agent.output.splitlines()]
-    finished = [words[1] for words in lines if words[:1] == ["finished"]]
-    assert len(finished) == len(set(finished))
+    finished = re.findall(r"finished (\S+)", "".join(agent.output for agent in agents))
+    assert len(finished) == len(set(finished)) > 16
     assert board.read(lambda it: (sum(it.finished.values()), any(it.unfinished.values()))) == (
         len(tasks()),
         False,
