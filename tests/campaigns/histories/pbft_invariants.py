@@ -86,9 +86,7 @@ class Ledger:
                 self._check_vote(replica.me, seq, Vote(view, digest))
             case m.Commit(view, seq, digest):
                 self._check_commit(replica.me, seq, Vote(view, digest))
-            # A primary may pass on the unverified NewView of a later, faulty primary in place of
-            # its own. That is no vote: replicas accept a NewView only from the primary of its view.
-            case m.NewView(view, _, start) if self._group.primary(view) == replica.me:
+            case m.NewView(view, _, start):
                 for seq, digest in enumerate(start.digests, start.seq + 1):
                     self._check_vote(replica.me, seq, Vote(view, digest))
             case m.ViewChange(sealed):

@@ -506,3 +506,20 @@ def test_a_primary_can_repeat_its_new_view_after_a_crash() -> None:
     (m,) = new_views(table)
     table.restart("r2")
     assert Send("r3", m) in sends(table.say("r3", "r2", Status(1, True, 0, 0, ())))
+
+
+def test_a_primary_repeats_only_the_new_view_of_its_own_view() -> None:
+    """r2 leads view 1. The faulty r3 sends it a view 2 whose authors r2 cannot verify."""
+    table = cast()
+    for node in ("r3", "r4"):
+        table.say(node, "r2", leaving(node))
+    table.say("r4", "r2", ack(leaving("r3")))
+    table.say("r3", "r2", ack(leaving("r4")))
+    (own,) = new_views(table)
+    lagging = Status(1, True, 0, 0, ())
+    assert Send("r4", own) in sends(table.say("r4", "r2", lagging))
+
+    votes = (leaving(node, 2, to=("r3",)) for node in ("r1", "r3", "r4"))
+    table.say("r3", "r2", forged := begun(START, *votes, view=2))
+    assert (table.actors["r2"].view, table.actors["r2"].new_view) == (1, forged)
+    assert Send("r4", forged) not in sends(table.say("r4", "r2", lagging))
