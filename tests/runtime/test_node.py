@@ -240,6 +240,25 @@ def test_a_disk_fault_during_compaction_stops_the_node_but_loses_nothing(
     wal.close()
 
 
+@pytest.mark.parametrize(("kind", "is_bug"), [(UsageError, False), (KeyError, True)])
+def test_a_node_that_its_host_stops_logs_a_traceback_only_for_a_bug(
+    kind: type[Exception], is_bug: bool, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    """A host raises UsageError if it has fetched a state that only a newer release can read."""
+
+    async def main(watch: Watch) -> None:
+        node = node_of(Box("a"), tmp_path, watch)
+        await node.start()
+        try:
+            raise kind("the reason")
+        except kind as error:
+            node.fail(error)
+
+    play(main)
+    assert "the reason" in caplog.text
+    assert ("Traceback" in caplog.text) == is_bug
+
+
 def test_compaction_shortens_the_log_while_steps_continue(tmp_path: Path) -> None:
     disk = HeldDisk()
 
