@@ -149,6 +149,15 @@ def test_the_later_vote_of_two_disks_counts(tmp_path: Path) -> None:
     assert not (tmp_path / "scratch").exists()
 
 
+def test_a_vote_of_another_version_is_reported_with_the_disk_that_has_it(tmp_path: Path) -> None:
+    """Only the second disk has slot 2, whose entry this release cannot decode."""
+    one = replica("n1", {1: (1, put(1, b"k", b"v"))})
+    two = replica("n2", {2: (1, msgspec.msgpack.encode(["unknown"]))})
+    disks = [disk(tmp_path / each.me, each) for each in (one, two)]
+    with pytest.raises(UsageError, match=f"cannot read {disks[1]}, which another version"):
+        salvage(disks, tmp_path / "scratch")
+
+
 @pytest.mark.parametrize("other_id", [7, 8])
 def test_only_the_disks_of_one_store_are_combined(other_id, tmp_path):
     """Production is store 7. A rehearsal on copies has become store 8, with a higher ballot."""
