@@ -19,7 +19,7 @@ def test_a_new_command_field_or_kind_of_entry_needs_a_new_format() -> None:
     assert not changed, (
         f"format {FORMAT} was recorded without these changes: {', '.join(changed)}. If it has been "
         "released, older replicas would stop at them, so raise FORMAT and fill in ADDED_IN in "
-        f"api/store_format.py (ADR 49). In either case, then run: {RECORD}"
+        f"api/store_format.py. In either case, then run: {RECORD}"
     )
 
 

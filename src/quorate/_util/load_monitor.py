@@ -1,7 +1,9 @@
 """Notices when requests have to wait for a server's processor.
 
 A client sees only that a response is late. The server knows whether the cause is its own load, for
-which fewer requests are the remedy, or something else, such as a disk. ADR 108 has the reasons.
+which fewer requests are the remedy, or something else, such as a disk.
+
+See docs/design/clients-and-failover.md#the-backlog-stays-in-the-client.
 """
 
 from __future__ import annotations

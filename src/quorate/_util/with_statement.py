@@ -1,8 +1,10 @@
-"""Detects the end of a `with` block whose `__exit__` was interrupted or skipped (ADR 102).
+"""Detects the end of a `with` block whose `__exit__` was interrupted or skipped.
 
 A signal handler can raise before the first instruction of `__exit__`, where no `try` can catch the
 exception. However, a `with` statement looks up `__exit__` before it calls `__enter__`, and holds
 the only reference to the result until the block has ended. A weak reference reports that moment.
+
+See docs/design/clients-and-failover.md#an-interrupt-is-safe-at-any-point.
 """
 
 from __future__ import annotations

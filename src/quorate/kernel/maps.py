@@ -58,7 +58,7 @@ class Map(Generic[K, V]):
     """
 
     # A small map is a dict, copied for each change. A large one hands its dict on to the map made
-    # from it, and keeps only an undo record; if it is read again, it rebuilds a copy (ADR 3).
+    # from it, and keeps only an undo record; if it is read again, it rebuilds a copy.
     #
     # _successor  In place of _entries: the map that has them now, and the undo record.
     # _keys       The keys in ascending order, once the map has been iterated over.

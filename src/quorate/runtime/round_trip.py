@@ -1,4 +1,4 @@
-"""Verifies that messages and durable values come back the same from the codecs (ADR 88).
+"""Verifies that messages and durable values come back the same from the codecs.
 
 A value is encoded as it is, but decoded by its annotation. If `Put` is a subclass of `Command`, a
 field of type `Command` stores `Put("x", 7)` and recovers `Command("x")`. The checker passes objects
@@ -6,6 +6,8 @@ around, so its verdict would be about another protocol than the one that real no
 
 Equality is not enough. A named tuple in a field of type `tuple[int, str]` comes back as an equal
 tuple, and a handler that reads `entry.term` then fails only on a real node.
+
+See docs/design/actors-and-runtime.md#a-value-must-survive-the-codec.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Equal values that a program can still tell apart (ADR 53).
+"""Equal values that a program can still tell apart.
 
 A model checker explores only one of all equal states, so equal states must behave equally. Python
 has three exceptions among immutable values. Equal frozensets may iterate in different orders,
@@ -6,6 +6,8 @@ depending on how they were built and on PYTHONHASHSEED. Values of different type
 as 1, True and 1.0. And the `__eq__` of a class may ignore a part of its instances, such as a field
 with `compare=False`. This module removes the first exception, and `_util.comparison` finds
 the others.
+
+See docs/design/workbench.md#equal-states-must-behave-equally.
 """
 
 from __future__ import annotations

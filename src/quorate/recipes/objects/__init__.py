@@ -3,8 +3,7 @@
 A command runs only in its caller's process, on a temporary instance of the class. The log records
 what the command has read and changed. Every copy then commits those changes, unless another
 transaction has changed the data that the command read. In that case, the caller runs the command
-again. No process runs another process's code, so processes can have different releases of the class
-(ADR 91).
+again. No process runs another's code, so processes can have different releases of the class.
 
 Every replicated object is the same built-in state machine, which runs on `recipes.state_machines`.
 Read `commit.document` first. docs/explanation/one-call.md follows a call through these packages,
@@ -31,4 +30,6 @@ Invariants:
 - A process never deletes stored data merely because its class lacks a field for that data.
 
 Source: Pedone, Guerraoui and Schiper, "The Database State Machine Approach", 2003.
+
+See docs/design/objects-and-jobs.md#the-log-holds-effects-and-not-calls.
 """

@@ -17,6 +17,6 @@ Invariants:
 
 - Commands are stored in the log as clients send them, so their encoding is a stored format. Most
   structs are encoded as arrays: never change a tag, and never add a field to a request or to
-  anything in one, because PBFT would then skip it in old logs. Add a new kind instead (ADR 49).
+  anything in one, because PBFT would then skip it in old logs. Add a new kind instead.
 - A command that passes validation can be applied to any store without raising an exception.
 """

@@ -4,7 +4,8 @@ During an upgrade, two releases apply the same log. A release stops at an entry 
 decode, because its state would diverge if it skipped the entry. So if an upgraded leader wrote one
 new command, all older replicas would exit, and exit again after each restart. A newer release
 therefore acts like the release of the store's format, until an operator raises that format.
-ADR 49 has the rules.
+
+See docs/design/store.md#formats-are-recorded-and-an-operator-enables-new-ones.
 """
 
 from __future__ import annotations

@@ -2,7 +2,9 @@
 
 Every second, each replica sends its digest for its own latest slot, and for the latest slot that
 each of the others has named. Busy replicas, which are rarely at the same slot, thus have slots to
-compare. A replica only ever stops itself. ADR 104 has the reasons.
+compare. A replica only ever stops itself.
+
+See docs/design/store.md#a-replica-with-a-wrong-state-stops-itself.
 """
 
 from __future__ import annotations

@@ -2,7 +2,9 @@
 
 The log holds commands, and not their results. A version that computes another result, for example
 because it estimates memory differently, would silently drop writes that were acknowledged. So a
-replica overwrites one small record after each entry, before it responds. ADR 104 has the reasons.
+replica overwrites one small record after each entry, before it responds.
+
+See docs/design/store.md#a-replica-with-a-wrong-state-stops-itself.
 """
 
 from __future__ import annotations

@@ -3,7 +3,9 @@
 A user is charged for each key whose latest write came from that user, for its leases, and for its
 sessions with their results. All of that is replicated state, so every replica rejects the same
 commands. Watches and queued requests exist on one replica only; `replication/client_memory.py`
-charges those to the same quota. ADR 69 has the reasons.
+charges those to the same quota.
+
+See docs/design/store.md#each-user-has-one-quota.
 """
 
 from __future__ import annotations

@@ -1,9 +1,11 @@
-"""Verifies that the checker may merge the equal states of a user's world (ADR 53).
+"""Verifies that the checker may merge the equal states of a user's world.
 
 Suppose that a desk keeps its waiting clients in a frozenset, and serves `next(iter(waiting))`.
 If client 0 asks before client 8, the set iterates as (0, 8), and otherwise as (8, 0). The two
 states are equal, so the search explores only the first, and would report that client 8 is never
 served first. The guard rejects such a handler instead.
+
+See docs/design/workbench.md#equal-states-must-behave-equally.
 """
 
 from __future__ import annotations

@@ -1,6 +1,7 @@
 """State-space reduction: merges invisible transitions and drops dead messages.
 
-ADR 13 argues that this misses nothing.
+The argument that this misses nothing is in
+docs/design/workbench.md#a-reduced-search-loses-no-violation.
 
 Invisible  A transition is invisible if its process sends nothing to others, outputs nothing new and
            does not crash, and if no property reads what it changes. It only takes messages from its

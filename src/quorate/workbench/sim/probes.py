@@ -1,4 +1,4 @@
-"""Probes, which test whether a decision is durable as soon as a node makes it (ADR 97).
+"""Probes, which test whether a decision is durable as soon as a node makes it.
 
 A walk that has made a bad decision would also have to contradict it by chance. So the walk is
 forked when a node decides, and each quorum without that node continues alone, under each of its
@@ -8,6 +8,8 @@ A *decision* is a new output that an invariant may read, or the result of a clie
 *voters* are the receivers of the widest broadcast, and a *quorum* is a bare majority of them. These
 are guesses. A wrong guess only wastes a probe, because a probe makes no other moves than a walk,
 and only the world's invariants judge it.
+
+See docs/design/workbench.md#each-decision-is-probed.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Compares the class of this process with the schema that an object has stored (ADR 95)."""
+"""Compares the class of this process with the schema that an object has stored.
+
+See docs/design/objects-and-jobs.md#an-object-stores-its-schema.
+"""
 
 from __future__ import annotations
 

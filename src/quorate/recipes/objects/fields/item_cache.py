@@ -1,7 +1,9 @@
-"""Keeps the decoded items of large fields from one command or read to the next (ADR 96).
+"""Keeps the decoded items of large fields from one command or read to the next.
 
 Functions of the user get the cached values themselves. An item that a function has changed is
 evicted, and is decoded again when it is needed. That is also how a failed call is rolled back.
+
+See docs/design/objects-and-jobs.md#decoded-items-are-kept.
 """
 
 from __future__ import annotations

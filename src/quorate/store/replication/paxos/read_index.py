@@ -8,9 +8,11 @@ So the leader first asks a quorum to confirm its leadership, and obtains the rea
 covers every write acknowledged before the leader asked. Once the store has applied that slot, the
 read can be served. One confirmation serves all reads that arrived before it was requested.
 
-A busy client collects the quorum's confirmation itself, and bypasses this module; see ADR 105.
+A busy client collects the quorum's confirmation itself, and bypasses this module.
 
 Source: Ongaro, Consensus (thesis) 2014, section 6.4.
+
+See docs/design/clients-and-failover.md#a-busy-client-confirms-its-own-reads.
 """
 
 from __future__ import annotations

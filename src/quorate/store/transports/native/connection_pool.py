@@ -3,7 +3,9 @@
 If clients connected only after their leader had failed, all their TLS handshakes would compete with
 the renewals of their leases. So a client connects to every replica while all is well. The search
 asks over these connections, followers confirm reads over them, and a new leader announces itself on
-them. They carry no calls, and nothing at all while they are idle. ADR 107 has the reasons.
+them. They carry no calls, and nothing at all while they are idle.
+
+See docs/design/clients-and-failover.md#a-client-connects-before-it-needs-to.
 """
 
 from __future__ import annotations

@@ -5,7 +5,9 @@ Usually the leader asks the followers, and a read takes two round trips. A busy 
 cluster asks the followers itself, while the query is on its way to the leader, and needs only one.
 If that fails for any reason, the client sends the query again, for the leader to confirm.
 
-`BallotReport.is_confirmed_by` has the rule, and ADR 105 has the reasons.
+`BallotReport.is_confirmed_by` has the rule.
+
+See docs/design/clients-and-failover.md#a-busy-client-confirms-its-own-reads.
 """
 
 from __future__ import annotations

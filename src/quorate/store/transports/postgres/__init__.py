@@ -15,7 +15,7 @@ log, and `admin` has the operations that the operators' commands need. `connecti
 import psycopg, which the extra ``quorate[postgres]`` installs, so call `require_extra` first.
 
 The design is specified in `examples/specs/database_log.py`, `database_flush.py` and
-`database_failover.py`, and explained in ADRs 63 and 64.
+`database_failover.py`, and explained in docs/design/other-stores.md.
 """
 
 from importlib.util import find_spec
