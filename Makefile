@@ -6,7 +6,7 @@ WRAP := $(BIN)/rumdl fmt --quiet
 RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py && $(WRAP) README.md
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs nightly bench coverage lock audit
+.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs parts nightly bench coverage lock audit
 
 run: # the lecture's packages are installed after the demo's result, so that they do not delay it
 	@bash scripts/setup demo
@@ -59,9 +59,12 @@ docs:
 	@$(BIN)/python scripts/fetch_pyodide.py
 	$(RENDER)
 	PYTHONPATH=. $(BIN)/python scripts/docs.py
-nightly bench: setup # PART=checker runs one part; `.venv/bin/nox --list` shows them
-	$(BIN)/nox $(if $(PART),--sessions $(addprefix $@-,$(PART)),--tags $@) -- $(ARGS); \
-	status=$$?; $(RENDER) && exit $$status # a run that fails may also have recorded results
+parts: packages # lists the parts of the next two targets, and says when to run each
+	@$(BIN)/nox --sessions parts
+nightly: packages # PART=checker runs one part
+	$(BIN)/nox --sessions nightly -- $(ARGS)
+bench: packages # a run that fails may also have recorded results
+	$(BIN)/nox --sessions bench -- $(ARGS); status=$$?; $(RENDER) && exit $$status
 coverage: setup
 	$(BIN)/nox --sessions coverage -- $(GATE) $(ARGS)
 audit: packages # needs the internet; the other lock files are subsets of this one

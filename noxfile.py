@@ -1,51 +1,141 @@
-"""The parts of `make nightly` and `make bench`. `.venv/bin/nox --list` says when to run each.
+"""The parts of `make nightly` and `make bench`, in two tables. `make parts` lists them.
 
     make nightly PART=checker ARGS="-k paxos"
     make nightly PART=live ARGS=60 SEED=7
 
-ARGS are further options of pytest, or replace the arguments that a campaign has here. SEED repeats
-the faults of a run. Each nightly part takes less than 45 minutes on two cores. All benchmarks
-together take two hours, and need an idle machine. Afterwards, make renders the pages that show the
-recorded results. If you run nox directly, run `make pages` yourself.
+A row has a part's name, the changes after which to run it, and its steps. In a step's command, ARGS
+replace what stands in square brackets, and SEED repeats the faults of an earlier run. If ARGS are
+given, the steps that take none are left out, except for installations.
+
+A nightly part passes or fails, and records nothing. Each takes less than 45 minutes on two cores.
+A benchmark records its figures in benchmarks/results, and needs an idle machine.
 """
 
 from __future__ import annotations
 
+import difflib
+import json
 import os
+import re
+import shlex
 import shutil
 import sys
-from collections.abc import Callable
+import textwrap
+from collections.abc import Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 import nox
 from nox import Session
+from nox.command import CommandFailed
 
 nox.options.default_venv_backend = "none"  # everything runs in .venv, with the locked versions
+nox.options.sessions = ["parts"]
 
 ROOT = Path(__file__).resolve().parent
 ENVIRONMENT = {
     "PYTHONPATH": os.pathsep.join([str(ROOT), str(ROOT / "tests")]),
     "QUORATE_TEST_STRICT": "1",
 }
-SEED = os.environ.get("SEED", "").split()
-PYTHON = sys.executable
-ETCD = ("--etcd", "benchmarks/peers/bin")
-DELAYED = ("scripts/with-delay", "450", PYTHON)
-"""Python with a round trip of 1 ms on loopback. Waking the delay line adds about 50 µs each way."""
+DEFAULT_ARGS = re.compile(r"(?<= )\[(.*?)\]")
+
+
+class Step(NamedTuple):
+    """One command of a part.
+
+    Attributes:
+        command: The command's words. `python` stands for the Python of .venv.
+        variables: Further environment variables.
+        is_installation: Whether the other steps need this one, whatever ARGS are.
+        result: The name of the file in benchmarks/results that keeps what the command prints.
+    """
+
+    command: str
+    variables: Mapping[str, str] = {}
+    is_installation: bool = False
+    result: str | None = None
+
+    def takes_args(self) -> bool:
+        """Return whether the command has a place for ARGS."""
+        return DEFAULT_ARGS.search(self.command) is not None
+
+    def words(self, args: list[str]) -> list[str]:
+        """Return the command, with ARGS and SEED filled in."""
+        command = self.command.replace(" SEED", " " + os.environ.get("SEED", ""))
+        if self.result:
+            # The figures of a run that ARGS have changed stay in the build folder.
+            trial = "--trial" if args else ""
+            command = f"python -m benchmarks.recording {trial} {self.result} {command}"
+        command = command.replace(" python ", f" {shlex.quote(sys.executable)} ")
+        command = DEFAULT_ARGS.sub(lambda default: shlex.join(args) or default[1], command)
+        program, *arguments = shlex.split(command)
+        return [sys.executable if program == "python" else program, *arguments]
+
+
+class Part:
+    """A row of a table: the changes after which to run it, and its steps."""
+
+    def __init__(self, when: str, *steps: Step) -> None:
+        self.when = when
+        self.steps = steps
+
+
+def script(name: str) -> Step:
+    """Install programs with a shell script of the folder `scripts`."""
+    return Step(f"bash scripts/{name}", is_installation=True)
+
+
+def peer(name: str, requirement: str) -> Step:
+    """Install a library that a benchmark compares with into benchmarks/peers/NAME."""
+    command = f"python -m pip install -qU --target benchmarks/peers/{name} {requirement}"
+    return Step(command, is_installation=True)
+
+
+def pytest(arguments: str, *, without: str = "", args: str = "[]", **variables: str) -> Step:
+    """Run tests with many seeds, including the tests that are marked `nightly`."""
+    options = "-o faulthandler_timeout=2700 -n logical --dist worksteal"
+    ignored = " ".join(f"--ignore={path}" for path in without.split())
+    seeds = {"QUORATE_SEEDS": os.environ.get("QUORATE_SEEDS", "20000")}
+    return Step(f"python -m pytest {options} {arguments} {ignored} {args}", seeds | variables)
+
+
+def campaign(command: str, **variables: str) -> Step:
+    """Run a module of tests/campaigns."""
+    return Step(f"python -m campaigns.{command}", variables)
+
+
+def record(name: str, arguments: str, *, delay_us: int = 0) -> Step:
+    """Run Python, and keep what it prints as benchmarks/results/NAME.json.
+
+    Each packet on loopback takes `delay_us` longer, and about 50 µs more to wake the delay line.
+    """
+    delay = f"bash scripts/with-delay {delay_us} " if delay_us else ""
+    return Step(f"{delay}python {arguments}", result=name)
+
+
+def speed(name: str, options: str = "") -> Step:
+    """Record one of the benchmarks in benchmarks/speed."""
+    return record(name, f"-m benchmarks.speed {name} {options} --json []")
+
 
 CHECKER = "tests/workbench/modelcheck"
-PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
-SIMULATOR = ("tests/workbench/sim", "tests/workbench/adversary")
+PROTOCOLS = "tests/workbench/mutants tests/protocols"
+SIMULATOR = "tests/workbench/sim tests/workbench/adversary"
 GRADER = "tests/workbench/labs"
 CODEC = "tests/recipes/codec"
-SERVICE = ("tests/admin", "tests/client", "tests/server", "tests/store", "tests/system", CODEC)
-RECIPES = ("tests/recipes", "tests/sql")
+SERVICE = f"tests/admin tests/client tests/server tests/store tests/system {CODEC}"
+RECIPES = "tests/recipes tests/sql"
 APPLICATIONS = "tests/server/etcd/applications"
 CONFORMANCE = "tests/system/conformance"
 GUARDS = "tests/system/test_guards.py"
 UPGRADES = "tests/compatibility/test_upgrades.py"
 PACKAGE = "tests/meta/test_packages.py"
 FIRST_HOUR = "tests/meta/test_first_hour.py"
+ON_POSTGRES = (
+    f"{CONFORMANCE} tests/store/transports/postgres/live"
+    " tests/store/transports/postgres/test_database.py tests/cli/service/test_postgres.py"
+    " -k 'postgres-calm or pgbouncer-calm or not conformance'"
+)
 
 MUTATED = {
     "store": "the store",
@@ -70,656 +160,415 @@ MUTATED = {
 }
 """The parts of tests/campaigns/mutation/scope.py."""
 
-
-def part(function: Callable[[Session], None]) -> object:
-    """Register the function `nightly_x` or `bench_x` as the part `x` of that target of make."""
-    name = function.__name__.replace("_", "-")
-    return nox.session(function, name=name, tags=[name.partition("-")[0]], default=False)
-
-
-def python(session: Session, *arguments: str, **variables: str) -> None:
-    """Run Python so that it can import the campaigns and the benchmarks."""
-    session.run(PYTHON, *arguments, env=ENVIRONMENT | variables)
-
-
-def script(session: Session, name: str, *arguments: str) -> None:
-    """Run a shell script of the folder `scripts`."""
-    session.run("bash", f"scripts/{name}", *arguments)
-
-
-def pytest(session: Session, *arguments: str, **variables: str) -> None:
-    """Run tests with many seeds, including the tests that are marked `nightly`."""
-    options = ("-o", "faulthandler_timeout=2700", "-n", "logical", "--dist", "worksteal")
-    variables.setdefault("QUORATE_SEEDS", os.environ.get("QUORATE_SEEDS", "20000"))
-    variables["QUORATE_TEST_STRICT"] = "1"
-    session.run(PYTHON, "-m", "pytest", *options, *arguments, *session.posargs, env=variables)
-
-
-def ignoring(*paths: str) -> list[str]:
-    """The options with which pytest leaves these tests to other parts."""
-    return [f"--ignore={path}" for path in paths]
-
-
-def sized(session: Session, *defaults: str) -> list[str]:
-    """The arguments of a campaign: ARGS if given, and otherwise those of the full run."""
-    return list(session.posargs or defaults)
-
-
-def record(session: Session, name: str, *arguments: str, program: str = PYTHON) -> None:
-    """Keep what a program prints as benchmarks/results/NAME.json, from which pages are rendered.
-
-    The figures of a run that fails, or that ARGS has changed, stay in the build folder.
-    """
-    trial = ["--trial"] if session.posargs else []
-    python(session, "-m", "benchmarks.recording", *trial, name, program, *arguments)
-
-
-def speed(session: Session, name: str, *options: str) -> None:
-    """Record one of the benchmarks in benchmarks/speed."""
-    record(session, name, "-m", "benchmarks.speed", name, *options, "--json", *session.posargs)
-
-
-@part
-def nightly_checker(session: Session) -> None:
-    """After changing the checker or a protocol."""
-    pytest(session, CHECKER)
-
-
-@part
-def nightly_protocols(session: Session) -> None:
-    """After changing a protocol or a mutant."""
-    pytest(session, *PROTOCOLS)
-
-
-@part
-def nightly_simulator(session: Session) -> None:
-    """After changing the simulator of protocols."""
-    pytest(session, *SIMULATOR)
-
-
-@part
-def nightly_grader(session: Session) -> None:
-    """After changing how labs are graded."""
-    pytest(session, GRADER)
-
-
-@part
-def nightly_service(session: Session) -> None:
-    """After changing the service."""
-    script(session, "mysql")
-    pytest(session, *SERVICE, *ignoring(APPLICATIONS, CONFORMANCE, GUARDS))
-
-
-@part
-def nightly_recipes(session: Session) -> None:
-    """After changing a recipe, the fence, the outbox or two-phase commit."""
-    script(session, "mysql")
-    pytest(session, *RECIPES, *ignoring(CODEC))
-
-
-@part
-def nightly_rest(session: Session) -> None:
-    """After changing commands, the runtime or an integration."""
-    script(session, "mysql")
-    others = (CHECKER, *PROTOCOLS, *SIMULATOR, GRADER, *SERVICE, *RECIPES)
-    pytest(session, *ignoring(*others, PACKAGE, FIRST_HOUR, UPGRADES))
-
-
-@part
-def nightly_offline(session: Session) -> None:
-    """After changing tentative calls. ARGS: the numbers of seeds and of live calls."""
-    seeds, calls = sized(session, "1000", "10000")
-    record(session, "offline-seeds", "-m", "campaigns.offline.seeded", seeds)
-    record(session, "offline-live", "-m", "campaigns.offline.live", calls)
-
-
-@part
-def nightly_embedded(session: Session) -> None:
-    """After changing embedded replicas. ARGS: how often each fault is injected."""
-    record(session, "embedded-faults", "-m", "campaigns.embedded", *sized(session, "3"))
-    record(session, "embedded-users", "-m", "campaigns.embedded_users")
-
-
-@part
-def nightly_conformance(session: Session) -> None:
-    """After changing a recipe or a transport."""
-    pytest(session, CONFORMANCE)
-
-
-@part
-def nightly_guards(session: Session) -> None:
-    """After changing a guard of the service."""
-    pytest(session, GUARDS)
-    if not session.posargs:
-        python(session, "-m", "benchmarks.campaigns", "guards")
-
-
-@part
-def nightly_campaigns(session: Session) -> None:
-    """After changing random faults or the adversary."""
-    python(session, "-m", "benchmarks.campaigns", *sized(session, "seeds", "traitors"))
-
-
-@part
-def nightly_seeds(session: Session) -> None:
-    """After changing replication with Paxos."""
-    python(session, "-m", "benchmarks.campaigns", "simulated")
-
-
-@part
-def nightly_lasting(session: Session) -> None:
-    """After changing when a leader hands over, or how clients find the leader."""
-    campaign = "-m", "campaigns.seeded_faults", "lasting"
-    record(session, "lasting-faults", *campaign, *sized(session, "0", "500"))
-    record(session, "lasting-faults-pbft", *campaign, *sized(session, "0", "50"), "pbft")
-    record(session, "calm-leader", "-m", "campaigns.calm_leader")
-
-
-@part
-def nightly_healthy(session: Session) -> None:
-    """After changing a timeout, a limit, or any other remedy for slowness."""
-    python(session, "-m", "benchmarks.campaigns", "healthy_stores")
-
-
-@part
-def nightly_reads(session: Session) -> None:
-    """After changing how a Paxos cluster or its clients confirm reads."""
-    python(session, "-m", "benchmarks.campaigns", "deposed_leaders")
-
-
-@part
-def nightly_volumes(session: Session) -> None:
-    """After changing how a store is created, or how replicas and clients recognize it."""
-    python(session, "-m", "benchmarks.campaigns", "volumes")
-
-
-@part
-def nightly_client_seeds(session: Session) -> None:
-    """After changing jobs or the store on PostgreSQL."""
-    python(session, "-m", "benchmarks.campaigns", *sized(session, "jobs", "postgres_seeds"))
-
-
-@part
-def nightly_lock_seeds(session: Session) -> None:
-    """After changing the queue of a lock, or `fenced`."""
-    for scenario in "fenced_writes", "readers_and_writers":
-        python(session, "-m", "campaigns.seeded_locks", scenario, "0", "500")
-
-
-@part
-def nightly_shards(session: Session) -> None:
-    """After changing sharded jobs, or a fence. ARGS: the first seed, and the end."""
-    python(session, "-m", "campaigns.seeded_shards", *sized(session, "0", "500"))
-
-
-@part
-def nightly_byzantine(session: Session) -> None:
-    """After changing PBFT. QUORATE_BYZANTINE_SEEDS=2000:5000 chooses the seeds."""
-    python(session, "-m", "benchmarks.campaigns", "liars")
-
-
-@part
-def nightly_extremes(session: Session) -> None:
-    """After changing a message of PBFT, or of its host. ARGS: the first seed, and the end."""
-    python(session, "-m", "campaigns.extremes", *sized(session, "0", "1000"))
-
-
-@part
-def nightly_live(session: Session) -> None:
-    """After changing how replicas or workers recover. ARGS: seconds."""
-    python(session, "-m", "campaigns.live_faults", *sized(session, "1800"), *SEED)
-    python(session, "-m", "campaigns.live_jobs", *sized(session, "180"), *SEED)
-
-
-@part
-def nightly_groups(session: Session) -> None:
-    """After changing process groups. ARGS: messages, for the live run alone."""
-    record(session, "groups-live", "-m", "campaigns.groups.live", *sized(session, "100000"), *SEED)
-    if not session.posargs:
-        record(session, "groups-seeds", "-m", "campaigns.groups.seeded", "0", "1000")
-
-
-@part
-def nightly_objects(session: Session) -> None:
-    """After changing replicated objects. ARGS: seconds, for the live run alone."""
-    record(session, "objects-live", "-m", "campaigns.objects.live", *sized(session, "30"), *SEED)
-    if not session.posargs:
-        record(session, "objects-seeds", "-m", "campaigns.objects.seeded", "0", "1000")
-        python(session, "-m", "campaigns.objects.lagging", "0", "200")
-        record(session, "objects-scale", "-m", "campaigns.objects.scale")
-        record(session, "objects-longevity", "-m", "campaigns.objects.longevity")
-        python(session, "-m", "campaigns.objects.space")
-        record(session, "objects-deployment", "-m", "campaigns.objects.deployment", "60", *SEED)
-
-
-@part
-def nightly_soak(session: Session) -> None:
-    """After changing what a replica keeps in memory. ARGS: seconds."""
-    python(session, "-m", "campaigns.soak", *sized(session, "1800"), *SEED)
-
-
-@part
-def nightly_commit(session: Session) -> None:
-    """After changing two-phase commit."""
-    python(session, "-m", "campaigns.two_phase.uploads")
-    script(session, "mysql")
-    python(session, "-m", "campaigns.two_phase", *session.posargs)
-
-
-@part
-def nightly_etcd(session: Session) -> None:
-    """After changing the store or etcd's API. ARGS: sequences of calls."""
-    script(session, "peers")
-    newest = str(ROOT / "benchmarks/peers/bin/etcd")
-    python(
-        session,
-        "-m",
-        "campaigns.differential",
-        *sized(session, "2000"),
-        *SEED,
-        QUORATE_TEST_ETCD=newest,
-    )
-    if not session.posargs:
-        script(session, "kube-apiserver")
-        script(session, "etcd-clients")
-        pytest(session, "-n0", APPLICATIONS, QUORATE_SEEDS="1")
-
-
-@part
-def nightly_postgres(session: Session) -> None:
-    """After changing the store on PostgreSQL: its oldest and newest version."""
-    script(session, "postgres-versions")
-    for version in ("oldest", "newest"):
+NIGHTLY = {
+    "checker": Part("the checker or a protocol", pytest(CHECKER)),
+    "protocols": Part("a protocol or a mutant", pytest(PROTOCOLS)),
+    "simulator": Part("the simulator of protocols", pytest(SIMULATOR)),
+    "campaigns": Part(
+        "random faults, walks or the adversary. ARGS: protocols, walks or traitors",
+        campaign("many_seeds [protocols walks traitors]"),
+    ),
+    "long-runs": Part(
+        'the runtime or a long-running protocol. ARGS="20000 bayou" is shorter',
+        campaign("long_runs []"),
+    ),
+    "grader": Part("how labs are graded", pytest(GRADER)),
+    "labs": Part("a lab or its protocol. ARGS: the lab", campaign("labs []")),
+    "service": Part(
+        "the service",
+        script("mysql"),
+        pytest(SERVICE, without=f"{APPLICATIONS} {CONFORMANCE} {GUARDS}"),
+    ),
+    "recipes": Part(
+        "a recipe, the fence, the outbox or two-phase commit",
+        script("mysql"),
+        pytest(RECIPES, without=CODEC),
+    ),
+    "rest": Part(
+        "commands, the runtime or an integration",
+        script("mysql"),
         pytest(
-            session,
-            CONFORMANCE,
-            "tests/store/transports/postgres/live",
-            "tests/store/transports/postgres/test_database.py",
-            "tests/cli/service/test_postgres.py",
-            *("-k", "postgres-calm or pgbouncer-calm or not conformance"),
-            QUORATE_TEST_POSTGRES=str(ROOT / f"build/postgres-{version}/bin"),
-        )
-    if not session.posargs:
-        record(session, "postgres-soak", "-m", "campaigns.postgres.soak", "600")
-
-
-@part
-def nightly_postgres_faults(session: Session) -> None:
-    """After changing the store on PostgreSQL. ARGS: seconds."""
-    for name, seconds in (("faults", "1200"), ("promotions", "900")):
-        campaign = ("-m", f"campaigns.postgres.{name}", *sized(session, seconds), *SEED)
-        record(session, f"postgres-{name}", *campaign)
-
-
-@part
-def nightly_recovery(session: Session) -> None:
-    """After changing timeouts or how clients reconnect. Needs strace. ARGS: a store."""
-    record(session, "recovery", "-m", "campaigns.recovery.live", *session.posargs)
-
-
-@part
-def nightly_floods(session: Session) -> None:
-    """After changing a listener or its limits. ARGS: seconds."""
-    python(session, "-m", "campaigns.hostile.flood", *sized(session, "120"))
-
-
-@part
-def nightly_short_connections(session: Session) -> None:
-    """After changing what a connection keeps in memory."""
-    campaign = ("-m", "campaigns.hostile.short_connections", *sized(session, "16000"))
-    record(session, "short-connections", *campaign)
-
-
-@part
-def nightly_decoders(session: Session) -> None:
-    """After changing how values or objects are decoded. ARGS: seconds of CPU time."""
-    record(session, "decoders", "-m", "campaigns.decoders.fuzzer", *sized(session, "300"), *SEED)
-
-
-def add_mutation_part(name: str, subject: str) -> None:
-    """Register the mutation testing of one part. ARGS=lease.py continues its last run."""
-
-    def mutate(session: Session) -> None:
-        python(session, "-m", "campaigns.mutation", name, *sized(session, "--fresh"))
-
-    mutate.__doc__ = f"After changing a guard in {subject}."
-    nox.session(
-        mutate, name=f"nightly-mutation-{name}", tags=["nightly", "mutation"], default=False
-    )
-
-
-for name, subject in MUTATED.items():
-    add_mutation_part(name, subject)
-
-
-@part
-def nightly_long_runs(session: Session) -> None:
-    """After changing the runtime or a long-running protocol. ARGS="20000 bayou" is shorter."""
-    record(session, "long-runs", "-m", "campaigns.long_runs", *session.posargs)
-
-
-@part
-def nightly_ablation(session: Session) -> None:
-    """After changing a search strategy. QUORATE_MUTANT_SECONDS=1 is shorter."""
-    python(session, "-m", "benchmarks.campaigns", "ablation")
-
-
-@part
-def nightly_walks(session: Session) -> None:
-    """After changing random walks. QUORATE_WALKS=100 is shorter."""
-    python(session, "-m", "benchmarks.campaigns", "walks")
-
-
-@part
-def nightly_labs(session: Session) -> None:
-    """After changing a lab or its protocol. ARGS: the lab."""
-    python(session, "-m", "campaigns.labs", *session.posargs)
-
-
-@part
-def nightly_upgrades(session: Session) -> None:
-    """After changing a format. QUORATE_TEST_OLD=PYTHON has the old release."""
-    pytest(session, UPGRADES)
-
-
-@part
-def nightly_package(session: Session) -> None:
-    """After changing a dependency."""
-    pytest(session, PACKAGE)
-
-
-@part
-def nightly_windows(session: Session) -> None:
-    """After changing the use of files, sockets or processes. ARGS: tests."""
-    script(session, "wine", "install")
-    python(
-        session, "-m", "campaigns.windows", *sized(session, "tests/platforms"), QUORATE_SEEDS="1"
-    )
-
-
-@part
-def nightly_containers(session: Session) -> None:
-    """After changing deploy/, or how a replica starts and stops. Needs root."""
-    script(session, "containers")
-    record(session, "containers", "-m", "campaigns.containers", *session.posargs)
-
-
-@part
-def nightly_power_loss(session: Session) -> None:
-    """After changing what is written to disk, or when. Needs root. ARGS: cuts."""
-    record(
-        session, "power-loss", "scripts/power-loss", *sized(session, "20"), *SEED, program="bash"
-    )
-
-
-@part
-def nightly_first_hour(session: Session) -> None:
-    """After changing the README or the installation."""
-    pytest(session, "-n0", "-v", FIRST_HOUR, QUORATE_SEEDS="1")
-
-
-@part
-def bench_workbench(session: Session) -> None:
-    """After changing the simulator, the checker or the viewer."""
-    speed(session, "simulate")
-    speed(session, "check", "--plot", "benchmarks/results/check.svg")
-    record(session, "cost", "-m", "quorate", "bench", "cost", "--json")
-    record(session, "viewer", "-m", "benchmarks.viewer")
-
-
-@part
-def bench_studies(session: Session) -> None:
-    """After changing a failure detector, an atomic broadcast, or a store of the CAP study."""
-    record(session, "detectors", "-m", "quorate", "bench", "detectors", "--json")
-    for command, name in (("lecture", "cap"), ("bench", "uniformity")):
-        plot = "--plot", f"benchmarks/results/{name}.svg"
-        record(session, name, "-m", "quorate", command, name, "--json", *plot)
-
-
-@part
-def bench_lecture(session: Session) -> None:
-    """After changing a claim of the lecture, or a run that it shows. ARGS: claims."""
-    python(session, "scripts/record_lecture.py", *session.posargs)
-
-
-@part
-def bench_service(session: Session) -> None:
-    """After changing the path of a read or a write."""
-    script(session, "peers")
-    speed(session, "service", *ETCD)
-    speed(session, "security", *ETCD)
-    speed(session, "etcd-api", *ETCD)
-    python(session, "scripts/figures.py", "benchmark")
-
-
-@part
-def bench_failover(session: Session) -> None:
-    """After changing elections, or how clients find the leader."""
-    speed(session, "failover")
-    speed(session, "failover-starved")
-    record(session, "failover-seeds", "-m", "campaigns.failover")
-
-
-@part
-def bench_sizing(session: Session) -> None:
-    """After changing the store or snapshots."""
-    speed(session, "store")
-    speed(session, "sizing")
-
-
-@part
-def bench_byzantine(session: Session) -> None:
-    """After changing PBFT."""
-    speed(session, "byzantine")
-    speed(session, "catch-up")
-
-
-@part
-def bench_locks(session: Session) -> None:
-    """After changing locks: the comparison with other systems."""
-    script(session, "lock-peers")
-    record(session, "locks", "benchmarks/locks.py", *session.posargs)
-    record(session, "locks-blocking", "benchmarks/locks.py", "blocking", *session.posargs)
-
-
-@part
-def bench_shards(session: Session) -> None:
-    """After changing sharded jobs or shared locks: the comparison with kazoo."""
-    script(session, "lock-peers")
-    record(session, "shards", "-m", "benchmarks.shards")
-
-
-@part
-def bench_lock_costs(session: Session) -> None:
-    """After changing locks or a transport: the cost of each call."""
-    script(session, "lock-peers")
-    record(session, "lock-costs", "benchmarks/locks.py", "costs", *session.posargs)
-    record(session, "lock-calls", "benchmarks/locks.py", "calls", *session.posargs)
-    python(session, "scripts/figures.py", "benchmark")
-
-
-@part
-def bench_etcd_watch(session: Session) -> None:
-    """After changing watches."""
-    script(session, "peers")
-    speed(session, "etcd-watch", *ETCD)
-
-
-@part
-def bench_jobs(session: Session) -> None:
-    """After changing the fence, or how jobs are handed over."""
-    record(session, "ledger", "tests/campaigns/ledger.py", *sized(session, "2"))
-    record(session, "website", "tests/campaigns/website.py", *sized(session, "10"))
-    record(session, "hand-over", "-m", "support.frameworks.servers", *sized(session, "5"))
-
-
-@part
-def bench_workers(session: Session) -> None:
-    """After changing how workers schedule jobs."""
-    python(session, "-m", "pip", "install", "-qU", "--target", "benchmarks/peers/dbos", "dbos")
-    record(session, "workers", "-m", "benchmarks.workers", *session.posargs)
-
-
-def install_peer(session: Session, name: str, requirement: str) -> None:
-    """Install a library that a benchmark compares with into benchmarks/peers/NAME."""
-    target = f"benchmarks/peers/{name}"
-    python(session, "-m", "pip", "install", "-qU", "--target", target, requirement)
-
-
-def install_redis(session: Session) -> None:
-    """Install the server and the client of Redis."""
-    folder = ROOT / "build/redis-server"
-    if not (shutil.which("redis-server") or folder.exists()):
-        script(session, "conda-forge", "create", str(folder), "redis-server")
-    install_peer(session, "redis", "redis[hiredis]")
-
-
-@part
-def bench_groups(session: Session) -> None:
-    """After changing the path of a message to a group."""
-    install_redis(session)
-    record(session, "groups", "-m", "benchmarks.groups", *session.posargs)
-
-
-@part
-def bench_embedded(session: Session) -> None:
-    """After changing how an embedded replica starts."""
-    install_peer(session, "pysyncobj", "pysyncobj")
-    record(session, "embedded", "-m", "benchmarks.embedded", *session.posargs)
-
-
-@part
-def bench_objects(session: Session) -> None:
-    """After changing the path of a call of a replicated object."""
-    install_redis(session)
-    install_peer(session, "pysyncobj", "pysyncobj")
-    record(session, "objects", "-m", "benchmarks.objects", *session.posargs)
-
-
-def same_job(session: Session, name: str) -> None:
-    """Record one part of the comparison of a replicated object with SQL, Django and ZODB."""
-    install_peer(session, "zodb", "ZEO")
-    record(session, f"objects-{name}", "-m", "benchmarks.same_job", name, *session.posargs)
-
-
-@part
-def bench_lookups(session: Session) -> None:
-    """After changing the path of a call or a read of a replicated object."""
-    same_job(session, "lookups")
-
-
-@part
-def bench_network(session: Session) -> None:
-    """After changing how many round trips a call or a read of a replicated object needs."""
-    same_job(session, "network")
-
-
-@part
-def bench_slow_leader(session: Session) -> None:
-    """After changing when a leader hands over. Needs strace, and /dev/net/tun."""
-    script(session, "cluster-peers")
-    record(session, "slow-leader", "-m", "benchmarks.slow_leader")
-
-
-@part
-def bench_clusters(session: Session) -> None:
-    """After changing a cluster's timeouts, or the path of a call. Needs root."""
-    script(session, "cluster-peers")
-    for name, *options in (("rates",), ("faults", "--tuned")):
-        benchmark = "-m", "benchmarks.clusters", name, *session.posargs
-        record(session, f"clusters-{name}", *DELAYED, *benchmark, program="bash")
-        record(session, f"clusters-{name}-loopback", *benchmark, *options)
-
-
-@part
-def bench_tasks(session: Session) -> None:
-    """After changing how concurrent calls or reads of an object share requests. Needs root."""
-    script(session, "cluster-peers")
-    benchmark = "-m", "benchmarks.clusters", "tasks", *session.posargs
-    record(session, "clusters-tasks", *DELAYED, *benchmark, program="bash")
-
-
-@part
-def bench_overload(session: Session) -> None:
-    """After changing a client's backlog, or the order of handshakes. Needs root."""
-    script(session, "cluster-peers")
-    for name in ("costs", "crowd", "surge"):
-        record(session, f"overload-{name}", "-m", "benchmarks.overload", name, *session.posargs)
-    if not session.posargs:
-        record(session, "overload-simulated", "-m", "campaigns.seeded_surges")
-        for name, delay in (("1ms", DELAYED), ("20ms", ("scripts/with-delay", "9950", PYTHON))):
-            benchmark = "-m", "benchmarks.overload", "healthy"
-            record(session, f"overload-healthy-{name}", *delay, *benchmark, program="bash")
-
-
-@part
-def bench_reads(session: Session) -> None:
-    """After changing how a Paxos cluster or its clients confirm reads. Needs root."""
-    benchmark = "-m", "benchmarks.reads", *session.posargs
-    record(session, "reads", *DELAYED, *benchmark, program="bash")
-    record(session, "reads-loopback", *benchmark)
-
-
-@part
-def bench_fixed_load(session: Session) -> None:
-    """After changing how the copies of a replicated object receive or apply changes."""
-    record(session, "objects-fixed-load", "-m", "benchmarks.fixed_load", *session.posargs)
-
-
-@part
-def bench_searches(session: Session) -> None:
-    """After changing how a replicated object iterates over its items."""
-    same_job(session, "searches")
-
-
-@part
-def bench_methods(session: Session) -> None:
-    """After changing how a replicated object decodes, caches or encodes its fields."""
-    record(session, "objects-methods", "-m", "benchmarks.methods", *session.posargs)
-
-
-@part
-def bench_floods(session: Session) -> None:
-    """After changing a listener or its limits."""
-    record(session, "floods", "-m", "campaigns.hostile.flood", *session.posargs)
-
-
-@part
-def bench_outbox(session: Session) -> None:
-    """After changing the outbox."""
-    record(session, "outbox", "-m", "benchmarks.outbox", *session.posargs)
-
-
-@part
-def bench_growth(session: Session) -> None:
-    """After adding a feature, or changing how one reads, lists or copies. ARGS names scenarios."""
-    record(session, "growth", "-m", "benchmarks.growth", *session.posargs)
-
-
-@part
-def bench_commit(session: Session) -> None:
-    """After changing two-phase commit."""
-    record(session, "commit", "benchmarks/commit.py", *session.posargs)
-
-
-@nox.session(name="fuzz-floods", default=False)
-def fuzz_floods(session: Session) -> None:
-    """After adding a kind of request: rewrites the corpus of expensive requests."""
-    python(session, "-m", "campaigns.hostile.fuzzer", *session.posargs)
-
-
-@nox.session(default=False)
+            "",
+            without=f"{CHECKER} {PROTOCOLS} {SIMULATOR} {GRADER} {SERVICE} {RECIPES}"
+            f" {PACKAGE} {FIRST_HOUR} {UPGRADES}",
+        ),
+    ),
+    "conformance": Part("a recipe or a transport", pytest(CONFORMANCE)),
+    "guards": Part("a guard of the service", pytest(GUARDS), campaign("guards")),
+    "seeds": Part("replication with Paxos", campaign("many_seeds paxos")),
+    "byzantine": Part(
+        "PBFT. QUORATE_BYZANTINE_SEEDS=2000:5000 chooses the seeds", campaign("many_seeds liars")
+    ),
+    "extremes": Part(
+        "a message of PBFT, or of its host. ARGS: the first seed, and the end",
+        campaign("extremes [0 1000]"),
+    ),
+    "lasting": Part(
+        "when a leader hands over, or how clients find the leader",
+        campaign("seeded_faults lasting [0 500]"),
+        campaign("seeded_faults lasting [0 50] pbft"),
+        campaign("calm_leader"),
+    ),
+    "healthy": Part(
+        "a timeout, a limit, or any other remedy for slowness", campaign("many_seeds healthy")
+    ),
+    "reads": Part("how a Paxos cluster or its clients confirm reads", campaign("many_seeds reads")),
+    "volumes": Part(
+        "how a store is created, or how replicas and clients recognize it",
+        campaign("many_seeds volumes"),
+    ),
+    "client-seeds": Part(
+        "jobs or the store on PostgreSQL. ARGS: jobs or postgres",
+        campaign("many_seeds [jobs postgres]"),
+    ),
+    "lock-seeds": Part(
+        "the queue of a lock, or `fenced`. ARGS: the first seed, and the end",
+        campaign("seeded_locks fenced_writes [0 500]"),
+        campaign("seeded_locks readers_and_writers [0 500]"),
+    ),
+    "shards": Part(
+        "sharded jobs, or a fence. ARGS: the first seed, and the end",
+        campaign("seeded_shards [0 500]"),
+    ),
+    "live": Part(
+        "how replicas or workers recover. ARGS: seconds",
+        campaign("live_faults [1800] SEED"),
+        campaign("live_jobs [180] SEED"),
+    ),
+    "soak": Part("what a replica keeps in memory. ARGS: seconds", campaign("soak [1800] SEED")),
+    "recovery": Part(
+        "timeouts or how clients reconnect. Needs strace. ARGS: a store",
+        campaign("recovery.live []"),
+    ),
+    "embedded": Part(
+        "embedded replicas. Needs sudo. ARGS: how often each fault is injected",
+        campaign("embedded [3]"),
+        campaign("embedded_users"),
+    ),
+    "groups": Part(
+        "process groups. ARGS: messages, for the live run alone",
+        campaign("groups.live [100000] SEED"),
+        campaign("groups.seeded 0 1000"),
+    ),
+    "objects": Part(
+        "replicated objects. ARGS: seconds, for the live run alone",
+        campaign("objects.live [30] SEED"),
+        campaign("objects.seeded 0 1000"),
+        campaign("objects.lagging 0 200"),
+        campaign("objects.scale"),
+        campaign("objects.longevity"),
+        campaign("objects.space"),
+        campaign("objects.deployment 60 SEED"),
+    ),
+    "offline": Part(
+        "tentative calls. ARGS: calls, for the live run alone",
+        campaign("offline.seeded 1000"),
+        campaign("offline.live [10000]"),
+    ),
+    "commit": Part(
+        "two-phase commit",
+        campaign("two_phase.uploads"),
+        script("mysql"),
+        campaign("two_phase []"),
+    ),
+    "etcd": Part(
+        "the store or etcd's API. Needs Go and Node.js. ARGS: sequences of calls",
+        script("peers"),
+        campaign("differential [2000] SEED", QUORATE_TEST_ETCD=f"{ROOT}/benchmarks/peers/bin/etcd"),
+        Step("bash scripts/kube-apiserver"),
+        Step("bash scripts/etcd-clients"),
+        pytest(f"-n0 {APPLICATIONS}", args="", QUORATE_SEEDS="1"),
+    ),
+    "postgres": Part(
+        "the store on PostgreSQL: runs its oldest and its newest version",
+        script("postgres-versions"),
+        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=f"{ROOT}/build/postgres-oldest/bin"),
+        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=f"{ROOT}/build/postgres-newest/bin"),
+        campaign("postgres.soak 600"),
+    ),
+    "postgres-faults": Part(
+        "the store on PostgreSQL. ARGS: seconds",
+        campaign("postgres.faults [1200] SEED"),
+        campaign("postgres.promotions [900] SEED"),
+    ),
+    "floods": Part(
+        "a listener, its limits, or what a connection keeps in memory. ARGS: seconds",
+        campaign("hostile.flood [120]"),
+        campaign("hostile.short_connections 16000"),
+    ),
+    "decoders": Part(
+        "how values or objects are decoded. ARGS: seconds of CPU time",
+        campaign("decoders.fuzzer [300] SEED"),
+    ),
+    "power-loss": Part(
+        "what is written to disk, or when. Needs root on Debian. ARGS: cuts",
+        Step("bash scripts/power-loss [20] SEED"),
+    ),
+    "containers": Part(
+        "deploy/, or how a replica starts and stops. Needs root on Debian, and 1 GB",
+        script("containers"),
+        campaign("containers []"),
+    ),
+    "windows": Part(
+        "the use of files, sockets, processes or signals. Wine takes 2 GB. ARGS: tests",
+        script("wine install"),
+        campaign("windows [tests/platforms]", QUORATE_SEEDS="1"),
+    ),
+    "upgrades": Part("a format. QUORATE_TEST_OLD=PYTHON has the old release", pytest(UPGRADES)),
+    "package": Part("a dependency: installs its oldest and its newest version", pytest(PACKAGE)),
+    "first-hour": Part(
+        "the README or the installation", pytest(f"-n0 -v {FIRST_HOUR}", QUORATE_SEEDS="1")
+    ),
+    **{
+        f"mutation-{name}": Part(f"a guard in {subject}", campaign(f"mutation {name} [--fresh]"))
+        for name, subject in MUTATED.items()
+    },
+}
+
+ETCD = "--etcd benchmarks/peers/bin"
+ONE_MS = 450
+"""The delay in each direction, in µs, that makes a round trip on loopback take 1 ms."""
+FIGURES = Step("python scripts/figures.py benchmark")
+REDIS = (
+    Step(
+        "bash -c 'command -v redis-server || test -d build/redis-server"
+        ' || bash scripts/conda-forge create "$PWD/build/redis-server" redis-server\'',
+        is_installation=True,
+    ),
+    peer("redis", "redis[hiredis]"),
+)
+
+BENCHMARKS = {
+    "workbench": Part(
+        "the simulator, the checker or the viewer",
+        speed("simulate"),
+        speed("check", "--plot benchmarks/results/check.svg"),
+        record("cost", "-m quorate bench cost --json"),
+        record("viewer", "-m benchmarks.viewer"),
+    ),
+    "ablation": Part(
+        "a search strategy. ARGS: seconds for each mutant",
+        record("ablation", "-m benchmarks.walks [10]"),
+    ),
+    "studies": Part(
+        "a failure detector, an atomic broadcast, or a store of the CAP study",
+        record("detectors", "-m quorate bench detectors --json"),
+        record("cap", "-m quorate lecture cap --json --plot benchmarks/results/cap.svg"),
+        record(
+            "uniformity",
+            "-m quorate bench uniformity --json --plot benchmarks/results/uniformity.svg",
+        ),
+    ),
+    "lecture": Part(
+        "a claim of the lecture, or a run that it shows. ARGS: claims",
+        Step("python scripts/record_lecture.py []"),
+    ),
+    "service": Part(
+        "the path of a read or a write",
+        script("peers"),
+        speed("service", ETCD),
+        speed("security", ETCD),
+        speed("etcd-api", ETCD),
+        FIGURES,
+    ),
+    "failover": Part(
+        "elections, or how clients find the leader",
+        speed("failover"),
+        speed("failover-starved"),
+        record("failover-seeds", "-m campaigns.failover"),
+    ),
+    "sizing": Part("the store or snapshots", speed("store"), speed("sizing")),
+    "byzantine": Part("PBFT", speed("byzantine"), speed("catch-up")),
+    "locks": Part(
+        "locks: the comparison with other systems",
+        script("lock-peers"),
+        record("locks", "benchmarks/locks.py []"),
+        record("locks-blocking", "benchmarks/locks.py blocking []"),
+    ),
+    "shards": Part(
+        "sharded jobs or shared locks: the comparison with kazoo",
+        script("lock-peers"),
+        record("shards", "-m benchmarks.shards"),
+    ),
+    "lock-costs": Part(
+        "locks or a transport: the cost of each call",
+        script("lock-peers"),
+        record("lock-costs", "benchmarks/locks.py costs []"),
+        record("lock-calls", "benchmarks/locks.py calls []"),
+        FIGURES,
+    ),
+    "etcd-watch": Part("watches", script("peers"), speed("etcd-watch", ETCD)),
+    "jobs": Part(
+        "the fence, or how jobs are handed over",
+        record("ledger", "tests/campaigns/ledger.py [2]"),
+        record("website", "tests/campaigns/website.py [10]"),
+        record("hand-over", "-m support.frameworks.servers [5]"),
+    ),
+    "workers": Part(
+        "how workers schedule jobs",
+        peer("dbos", "dbos"),
+        record("workers", "-m benchmarks.workers []"),
+    ),
+    "groups": Part(
+        "the path of a message to a group", *REDIS, record("groups", "-m benchmarks.groups []")
+    ),
+    "embedded": Part(
+        "how an embedded replica starts",
+        peer("pysyncobj", "pysyncobj"),
+        record("embedded", "-m benchmarks.embedded []"),
+    ),
+    "objects": Part(
+        "the path of a call of a replicated object",
+        *REDIS,
+        peer("pysyncobj", "pysyncobj"),
+        record("objects", "-m benchmarks.objects []"),
+    ),
+    "lookups": Part(
+        "the path of a call or a read of a replicated object",
+        peer("zodb", "ZEO"),
+        record("objects-lookups", "-m benchmarks.same_job lookups []"),
+    ),
+    "network": Part(
+        "how many round trips a call or a read of a replicated object needs",
+        peer("zodb", "ZEO"),
+        record("objects-network", "-m benchmarks.same_job network []"),
+    ),
+    "searches": Part(
+        "how a replicated object iterates over its items",
+        peer("zodb", "ZEO"),
+        record("objects-searches", "-m benchmarks.same_job searches []"),
+    ),
+    "fixed-load": Part(
+        "how the copies of a replicated object receive or apply changes",
+        record("objects-fixed-load", "-m benchmarks.fixed_load []"),
+    ),
+    "methods": Part(
+        "how a replicated object decodes, caches or encodes its fields",
+        record("objects-methods", "-m benchmarks.methods []"),
+    ),
+    "slow-leader": Part(
+        "when a leader hands over. Needs strace, and /dev/net/tun",
+        script("cluster-peers"),
+        record("slow-leader", "-m benchmarks.slow_leader"),
+    ),
+    "clusters": Part(
+        "a cluster's timeouts, or the path of a call. Needs root",
+        script("cluster-peers"),
+        record("clusters-rates", "-m benchmarks.clusters rates []", delay_us=ONE_MS),
+        record("clusters-rates-loopback", "-m benchmarks.clusters rates []"),
+        record("clusters-faults", "-m benchmarks.clusters faults []", delay_us=ONE_MS),
+        record("clusters-faults-loopback", "-m benchmarks.clusters faults [] --tuned"),
+    ),
+    "tasks": Part(
+        "how concurrent calls or reads of an object share requests. Needs root",
+        script("cluster-peers"),
+        record("clusters-tasks", "-m benchmarks.clusters tasks []", delay_us=ONE_MS),
+    ),
+    "overload": Part(
+        "a client's backlog, or the order of handshakes. Needs root",
+        script("cluster-peers"),
+        record("overload-costs", "-m benchmarks.overload costs []"),
+        record("overload-crowd", "-m benchmarks.overload crowd []"),
+        record("overload-surge", "-m benchmarks.overload surge []"),
+        record("overload-simulated", "-m campaigns.seeded_surges"),
+        record("overload-healthy-1ms", "-m benchmarks.overload healthy", delay_us=ONE_MS),
+        record("overload-healthy-20ms", "-m benchmarks.overload healthy", delay_us=9950),
+    ),
+    "reads": Part(
+        "how a Paxos cluster or its clients confirm reads. Needs root",
+        record("reads", "-m benchmarks.reads []", delay_us=ONE_MS),
+        record("reads-loopback", "-m benchmarks.reads []"),
+    ),
+    "outbox": Part("the outbox", record("outbox", "-m benchmarks.outbox []")),
+    "growth": Part(
+        "how a feature reads, lists or copies, or adding one. ARGS: scenarios",
+        record("growth", "-m benchmarks.growth []"),
+    ),
+    "commit": Part("two-phase commit", record("commit", "benchmarks/commit.py []")),
+}
+
+TABLES = {"nightly": NIGHTLY, "bench": BENCHMARKS}
+
+
+def choose(target: str, names: list[str], args: list[str]) -> dict[str, list[Step]]:
+    """Return the steps of each named part of a target of make, or of all its parts.
+
+    Raises:
+        ValueError: A name is unknown, or its part has no use for `args`.
+    """
+    table = TABLES[target]
+    chosen = {}
+    for name in names or table:
+        # `mutation` stands for all parts whose names begin with it.
+        matches = [name] if name in table else [n for n in table if n.startswith(f"{name}-")]
+        if not matches:
+            known = [f"make {other} PART={name}" for other in TABLES if name in TABLES[other]]
+            similar = known or difflib.get_close_matches(name, table, n=1)
+            hint = f" Did you mean `{similar[0]}`?" if similar else ""
+            raise ValueError(f"make {target} has no part {name!r}.{hint} See `make parts`")
+        for match in matches:
+            steps = table[match].steps
+            if args and not any(step.takes_args() for step in steps):
+                raise ValueError(f"the part {match!r} takes no ARGS, got {shlex.join(args)!r}")
+            chosen[match] = [s for s in steps if not args or s.is_installation or s.takes_args()]
+    return chosen
+
+
+def run_parts(session: Session, target: str) -> None:
+    """Run the parts that PART names. A step that fails ends its part, but not the other parts."""
+    try:
+        chosen = choose(target, os.environ.get("PART", "").split(), session.posargs)
+    except ValueError as error:
+        session.error(str(error))
+    session.run("make", "--no-print-directory", "setup")  # only now, so that a typo fails at once
+    failed = []
+    for name, steps in chosen.items():
+        session.log(f"Part {name}")
+        try:
+            for step in steps:
+                session.run(*step.words(session.posargs), env={**ENVIRONMENT, **step.variables})
+        except CommandFailed:
+            failed.append(name)
+    if failed:
+        session.error(f"{len(failed)} of {len(chosen)} parts failed: {' '.join(failed)}")
+
+
+@nox.session
+def parts(session: Session) -> None:
+    """List the parts, as `make parts`. `-- --json` prints only the names of the nightly ones."""
+    if session.posargs == ["--json"]:
+        print(json.dumps(list(NIGHTLY)))
+        return
+    for target, table in TABLES.items():
+        print(f"\n{f'make {target} PART=':<24}Run it after you change")
+        for name, part in table.items():
+            print(textwrap.fill(f"  {name:<22}{part.when}.", 80, subsequent_indent=" " * 24))
+
+
+@nox.session
+def nightly(session: Session) -> None:
+    """Run long tests, as `make nightly`."""
+    run_parts(session, "nightly")
+
+
+@nox.session
+def bench(session: Session) -> None:
+    """Record benchmarks, as `make bench`, which then renders the pages that show them."""
+    run_parts(session, "bench")
+
+
+@nox.session
 def coverage(session: Session) -> None:
     """To find untested code, as `make coverage`. Reports even if a test fails."""
     shutil.rmtree("build/coverage", ignore_errors=True)
     try:
-        session.run(PYTHON, "-m", "coverage", "run", *session.posargs)
+        session.run(sys.executable, "-m", "coverage", "run", *session.posargs)
     finally:
         for step in (["combine", "-q"], ["report"], ["html"]):
-            session.run(PYTHON, "-m", "coverage", *step)
+            session.run(sys.executable, "-m", "coverage", *step)
 
 
-@nox.session(default=False)
+@nox.session
 def lock(session: Session) -> None:
     """After changing a dependency, as `make lock`."""
     options = ("-q", "--universal", "--generate-hashes", "--no-emit-index-url", "--no-header")
@@ -737,4 +586,5 @@ def lock(session: Session) -> None:
         "--group run pyproject.toml -c requirements/dev.lock -o requirements/demo.lock",
         "--group installer -c requirements/dev.lock -o requirements/installer.lock",
     ):
-        python(session, "-m", "uv", "pip", "compile", *options, *sources.split(), *session.posargs)
+        arguments = *options, *sources.split(), *session.posargs
+        session.run(sys.executable, "-m", "uv", "pip", "compile", *arguments)

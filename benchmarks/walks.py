@@ -1,11 +1,15 @@
-"""Measures walks: that they report nothing in correct protocols, and how soon they find mutants."""
+"""Measures how soon the simulator finds each mutant, without walks and with them.
+
+python -m benchmarks.walks SECONDS
+"""
 
 from __future__ import annotations
 
 import json
+import os
+import sys
 import time
 import zlib
-from collections.abc import Iterator
 from concurrent.futures import Executor
 from functools import partial
 from pathlib import Path
@@ -13,42 +17,14 @@ from typing import Any
 
 from benchmarks.machine import describe_machine
 from quorate.kernel import Kind
-from quorate.protocols import all_protocols, build_world, names
+from quorate.protocols import names
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import simulate
-from quorate.workbench.sim.campaigns import Task, followed_by_walks
-from quorate.workbench.sim.parallel import spread
-from quorate.workbench.sim.walk import is_walkable
-from quorate.workbench.sim.walk_schedulers import take_walk
+from quorate.workbench.sim.campaigns import followed_by_walks
+from quorate.workbench.sim.parallel import executor_for, spread
 from quorate.workbench.studies.mutant_search import trial_of
 
 RECORDED = Path(__file__).parent / "results" / "ablation.json"
-
-
-def correct_protocols(walks: int, executor: Executor | None) -> dict[str, Any]:
-    """Take so many walks of each protocol that allows walks."""
-    rows = list(spread(partial(_walk_protocol, walks), [*walkable_tasks()], executor))
-    return {"machine": describe_machine(), "rows": rows}
-
-
-def walkable_tasks() -> Iterator[Task]:
-    """Each protocol in its world "main", or in "small" if only that one allows walks."""
-    for protocol in all_protocols():
-        worlds = (name for name in ("main", "small") if name in protocol.worlds)
-        walkable = [name for name in worlds if is_walkable(build_world(protocol.name, name))]
-        yield from (Task(protocol=protocol.name, world=name) for name in walkable[:1])
-
-
-def _walk_protocol(walks: int, task: Task) -> dict[str, Any]:
-    world = task.build()
-    steps, failures = 0, []
-    for seed in range(walks):
-        walk = take_walk(world, seed, task.allowance(world))
-        steps += len(walk.steps)
-        if walk.violated:
-            failures.append({"walk": seed, "violated": walk.violated})
-    named = {"protocol": task.protocol, "world": task.world}
-    return {**named, "walks": walks, "steps": steps, "failures": failures}
 
 
 def mutants(limit_s: float, executor: Executor | None) -> dict[str, Any]:
@@ -93,3 +69,8 @@ def _time_mutant(limit_s: float, named: tuple[str, str]) -> dict[str, Any] | Non
                 found_s["with_walks_s"] = round(timed_s + walks_s, 3)
         seed += 1
     return {"protocol": named[0], "mutant": named[1], "held_out": is_held_out(*named), **found_s}
+
+
+if __name__ == "__main__":
+    with executor_for(os.cpu_count() or 1) as pool:
+        print(json.dumps(mutants(float(sys.argv[1]), pool)))

@@ -24,8 +24,8 @@ jobs:
           persist-credentials: false
       - id: list
         run: |
-          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements/dev.lock)" nox --list --json --tags nightly > parts.json
-          echo "parts=$(jq -c 'map(.session | ltrimstr("nightly-"))' parts.json)" >> "$GITHUB_OUTPUT"
+          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements/dev.lock)" nox --sessions parts -- --json > parts.json
+          echo "parts=$(cat parts.json)" >> "$GITHUB_OUTPUT"
 
   part:
     name: ${{ matrix.part }}

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import random
 import sys
 from collections.abc import Iterator
@@ -20,7 +19,7 @@ from functools import partial
 from typing import Any
 from unittest import mock
 
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient
 from quorate._util.progress import no_progress
 from quorate.admin.pbft_backup import copy_store
@@ -214,5 +213,4 @@ async def _work(world: World, cluster: SimulatedCluster, faulty: NodeId) -> None
 if __name__ == "__main__":
     seeds = range(*map(int, sys.argv[1:3]))
     results = summary(run_seed(scenario, seed) for seed in seeds)
-    print(json.dumps(results, indent=1))
-    sys.exit(bool(results["failures"]))
+    conclude(results)

@@ -2,22 +2,19 @@
 
     python -m campaigns.long_runs [INPUTS [PROTOCOL ...]]
 
-After each phase, the nodes must agree, and each input must have taken effect once. It prints JSON
-with the memory and the costs of n1, which is not killed, in an early and in the last tenth.
+After each phase, the nodes must agree, and each input must have taken effect once. The memory
+and the writes of n1, which is not killed, must not grow from an early tenth to the last one.
 """
 
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
 import multiprocessing
 import os
-import pickle
 import signal
 import sys
 import tempfile
-import time
 from collections import Counter
 from multiprocessing.connection import Connection
 from pathlib import Path
@@ -25,7 +22,6 @@ from typing import Any, NamedTuple
 
 import psutil
 
-from benchmarks.machine import describe_machine
 from quorate.kernel import NodeId, Output
 from quorate.properties.delivery import Rejected, Unconfirmed
 from quorate.protocols.detectors import failure_detector, heartbeat
@@ -49,11 +45,8 @@ class Status(NamedTuple):
     summary: object
     doubtful: int  # inputs that it has reported as rejected or unconfirmed
     received: int
-    processor_s: float
     written_bytes: int
     memory_bytes: int
-    state_bytes: int
-    log_bytes: int
 
 
 class CountingDisk(Disk):
@@ -121,11 +114,8 @@ class Host:
             self.subject.summary(actor),
             self.doubtful,
             self.node.transport.counts["messages received"],
-            time.process_time(),
             self.disk.written_bytes,
             psutil.Process().memory_info().rss,
-            len(pickle.dumps(actor)),
-            self.node.log_bytes,
         )
 
 
@@ -202,15 +192,12 @@ class Deployment:
             missing = applied + inputs - self.applied
             assert 0 <= missing <= excused, f"{missing} of {inputs} inputs are missing"
         return {
-            "processor_us": round((after.processor_s - before.processor_s) / inputs * 1e6),
             "written_bytes": round((after.written_bytes - before.written_bytes) / inputs),
             "memory_mb": round(after.memory_bytes / 1e6, 1),
-            "state_kb": round(after.state_bytes / 1e3, 1),
-            "log_kb": round(after.log_bytes / 1e3),
         }
 
 
-def measure(name: str, inputs: int) -> dict[str, Any]:
+def check(name: str, inputs: int) -> None:
     tenth = inputs // 10
     with tempfile.TemporaryDirectory() as folder:
         nodes = Deployment(SUBJECTS[name], Path(folder))
@@ -230,22 +217,18 @@ def measure(name: str, inputs: int) -> dict[str, Any]:
             nodes.phase(min(tenth, 300))
         finally:
             nodes.kill_all()
-    row = {"protocol": name, "start": start, "end": end}
-    print(row, file=sys.stderr)
+    print(f"{name}: from {start} to {end}", flush=True)
     if inputs >= JUDGED_INPUTS:
         assert end["memory_mb"] < start["memory_mb"] + 5, "memory grows"
         if SUBJECTS[name].is_durable:  # a group writes for view changes, which depend on the load
             assert end["written_bytes"] < 2 * start["written_bytes"] + 10, "writes grow"
-    return row
 
 
 def main(inputs: str = "100000", *names: str) -> None:
     logging.basicConfig(level=logging.ERROR)
     heartbeat.BEAT_MS = failure_detector.REST_MS = (1, 1)  # half an hour of messages in a minute
-    rows = [measure(name, int(inputs)) for name in names or SUBJECTS]
-    load = round(os.getloadavg()[1], 1)  # of five minutes, which is about the whole run
-    result = {"machine": describe_machine(), "load": load, "inputs": int(inputs), "rows": rows}
-    print(json.dumps(result, indent=1))
+    for name in names or SUBJECTS:
+        check(name, int(inputs))
 
 
 if __name__ == "__main__":

@@ -16,15 +16,13 @@ from __future__ import annotations
 
 import asyncio
 import itertools
-import json
 import random
 import sys
-import time
-from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
+from campaigns.verdict import conclude, summary
 from quorate.store.api.messages import Report
 from quorate.store.config.files import Members
 from quorate.store.transports.etcd.url import EtcdUrl
@@ -197,6 +195,12 @@ def campaign(
     return summary(map(run, range(first, end)))
 
 
+SLOW_MAX = 0.15
+"""The share of seeds that may stay below a quarter of the rate. About a tenth of them do."""
+RATED_MIN = 200
+"""With fewer seeds, chance alone could exceed that share."""
+
+
 def lasting_campaign(first: int, end: int, protocol: str = "paxos") -> dict[str, Any]:
     """Run these seeds with lasting faults. Every third Paxos cluster has five replicas."""
     shares, slow = [], []
@@ -213,42 +217,12 @@ def lasting_campaign(first: int, end: int, protocol: str = "paxos") -> dict[str,
         return run_seed(judged, seed)
 
     results = summary(map(run, range(first, end)))
-    del results["operations"]
+    if len(shares) >= RATED_MIN and len(slow) > SLOW_MAX * len(shares):
+        results["failures"].append(f"{len(slow)} of {len(shares)} seeds were slow")
     return results | {"rated": len(shares), "slow": slow}
-
-
-def summary(runs: Iterable[SeedRun[int]]) -> dict[str, Any]:
-    """The results of some runs, added up. Failures are also printed to standard error."""
-    seeds = 0
-    operations = 0
-    seconds = 0.0
-    counts = Counter[str]()
-    failures = []
-    for run in runs:
-        seeds += 1
-        operations += run.result or 0
-        seconds += run.seconds
-        counts += run.counts
-        if run.error is not None:
-            text = " ".join(f"{type(run.error).__name__}: {run.error}".split())[:200]
-            failures.append(f"seed {run.seed}: {text}")
-            print(failures[-1], *(f"    {fault.at_s:.2f} s  {fault}" for fault in run.faults),
-                  sep="\n", file=sys.stderr, flush=True)  # fmt: skip
-    return {
-        "seeds": seeds,
-        "operations": operations,
-        "virtual_seconds": round(seconds),
-        "cpu_seconds": round(time.process_time()),
-        "struck": {name: counts[name] for name in sorted(counts) if name in list(FaultKind)},
-        "done": {name: counts[name] for name in sorted(counts) if name not in list(FaultKind)},
-        "failures": failures,
-    }
 
 
 if __name__ == "__main__":
     if sys.argv[1] == "lasting":
-        results = lasting_campaign(int(sys.argv[2]), int(sys.argv[3]), *sys.argv[4:])
-    else:
-        results = campaign(*map(int, sys.argv[1:4]), *sys.argv[4:])
-    print(json.dumps(results, indent=1))
-    sys.exit(sys.argv[1] == "lasting" and bool(results["failures"]))
+        conclude(lasting_campaign(int(sys.argv[2]), int(sys.argv[3]), *sys.argv[4:]))
+    conclude(campaign(*map(int, sys.argv[1:4]), *sys.argv[4:]))

@@ -18,7 +18,6 @@ import asyncio
 import contextlib
 import enum
 import itertools
-import json
 import logging
 import random
 import sys
@@ -26,8 +25,8 @@ import time
 from typing import Any, NamedTuple
 
 import quorate
-from campaigns.seeded_faults import summary
 from campaigns.seeded_overload import start_pbft
+from campaigns.verdict import conclude, summary
 from support.recipes.simulated_stores import standing_in_for_etcd
 from support.simulator import World, run_seed, start_service
 from support.system import simulated_pbft
@@ -310,4 +309,4 @@ async def _run(world: World, conditions: Conditions) -> int:
 if __name__ == "__main__":
     logging.disable()
     seeds = range(*map(int, sys.argv[1:3]))
-    print(json.dumps(summary(run_seed(scenario, seed) for seed in seeds), indent=1))
+    conclude(summary(run_seed(scenario, seed) for seed in seeds))

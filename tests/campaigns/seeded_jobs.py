@@ -10,14 +10,12 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import random
 import sys
 import time
-from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Any
 
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, RunOutcome, RunRecord, ServiceError
 from quorate.errors import UsageError
 from support.simulator import Fault, FaultKind, World, run_seed, start_service
@@ -151,26 +149,5 @@ async def _succeeds(request: Callable[[str], Awaitable[None]]) -> bool:
     return True
 
 
-def campaign(first: int, end: int, scenario: Callable[[World], Any] = scenario) -> dict[str, Any]:
-    """Run these seeds, and return the results. Failures are also printed to standard error."""
-    seconds = 0.0
-    counts = Counter[str]()
-    failures = []
-    for seed in range(first, end):
-        run = run_seed(scenario, seed)
-        seconds += run.seconds
-        counts += run.counts
-        if run.error is not None:
-            failures.append(f"seed {seed}: {type(run.error).__name__}: {run.error}"[:600])
-            print(failures[-1], file=sys.stderr, flush=True)
-    return {
-        "seeds": end - first,
-        "virtual_seconds": round(seconds),
-        "cpu_seconds": round(time.process_time()),
-        "counts": dict(sorted(counts.items())),
-        "failures": failures,
-    }
-
-
 if __name__ == "__main__":
-    print(json.dumps(campaign(int(sys.argv[1]), int(sys.argv[2])), indent=1))
+    conclude(summary(run_seed(scenario, seed) for seed in range(*map(int, sys.argv[1:3]))))

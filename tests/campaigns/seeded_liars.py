@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import sys
 import time
 from collections.abc import Iterator
@@ -20,7 +19,7 @@ from functools import partial
 from typing import Any
 from unittest import mock
 
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.store_admin import admin_of
 from quorate.kernel import NodeId, Output
@@ -298,11 +297,8 @@ def campaign(first: int, end: int) -> dict[str, Any]:
         is_long = seed % 10 == seed // 10 % 10
         return run_seed(partial(scenario, busy_s=LONG_BUSY_S if is_long else BUSY_S), seed)
 
-    results = summary(map(run, range(first, end)))
-    done = results["done"]
-    lied = {name: done.pop(LIED + name, 0) for name in LIARS}
-    return results | {"lied": lied}
+    return summary(map(run, range(first, end)))
 
 
 if __name__ == "__main__":
-    print(json.dumps(campaign(*map(int, sys.argv[1:3])), indent=1))
+    conclude(campaign(*map(int, sys.argv[1:3])))

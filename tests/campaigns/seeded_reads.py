@@ -18,7 +18,6 @@ import asyncio
 import contextlib
 import enum
 import itertools
-import json
 import random
 import sys
 from typing import Any
@@ -26,7 +25,7 @@ from unittest import mock
 
 from msgspec.structs import replace
 
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from campaigns.wrong_volumes import PRODUCTION, PaxosSite, Volume
 from quorate import AsyncClient, ServiceError
 from quorate.admin.bootstrap import StoreCreation
@@ -212,4 +211,4 @@ async def _depose(world: World, bait: Bait) -> int:
 
 if __name__ == "__main__":
     seeds = range(*map(int, sys.argv[1:3]))
-    print(json.dumps(summary(run_seed(scenario, seed) for seed in seeds), indent=1))
+    conclude(summary(run_seed(scenario, seed) for seed in seeds))

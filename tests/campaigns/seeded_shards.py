@@ -28,12 +28,12 @@ from types import SimpleNamespace
 from typing import Any
 
 import quorate
-from campaigns.seeded_jobs import campaign
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, Fenced, ServiceError, ShardRun
 from quorate._util.tasks import TaskSet
 from quorate.recipes.locks.fencing.tokens import layout_in
 from support.recipes.simulated_stores import ETCD_API, SimulatedStore, simulated_store
-from support.simulator import World
+from support.simulator import World, run_seed
 from support.system.workload.setting import Violated
 
 STORES = ("one replica", "postgres", ETCD_API, "paxos", "pbft")
@@ -188,6 +188,4 @@ def _check_order(promise: str, writes: Iterable[tuple[range, int]]) -> None:
 
 
 if __name__ == "__main__":
-    result = campaign(int(sys.argv[1]), int(sys.argv[2]), scenario)
-    print(json.dumps(result, indent=1))
-    sys.exit(bool(result["failures"]))
+    conclude(summary(run_seed(scenario, seed) for seed in range(*map(int, sys.argv[1:3]))))

@@ -5,7 +5,6 @@ To find failing seeds: `PYTHONPATH=tests python -m campaigns.wrong_volumes_pbft 
 
 from __future__ import annotations
 
-import json
 import sys
 from collections.abc import Iterable
 from functools import partial
@@ -14,7 +13,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from campaigns import wrong_volumes
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from campaigns.wrong_volumes import PRODUCTION, PaxosSite, Volume
 from quorate.store.api.pbft.labels import Stage, StoreLabel
 from quorate.store.api.pbft.signatures import public_key
@@ -70,4 +69,4 @@ async def scenario(world: World, count: int = 4) -> int:
 if __name__ == "__main__":
     seeds = range(*map(int, sys.argv[1:3]))
     sized = partial(scenario, count=int(sys.argv[3]) if sys.argv[3:] else 4)
-    print(json.dumps(summary(run_seed(sized, seed) for seed in seeds), indent=1))
+    conclude(summary(run_seed(sized, seed) for seed in seeds))

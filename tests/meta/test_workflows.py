@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import json
 import os
 import re
 import subprocess
-import sys
 
-import pytest
 import yaml
 
-from campaigns.mutation.scope import PARTS
 from support.paths import ROOT
 from support.tiers import Tier
 
@@ -30,17 +26,3 @@ def test_the_jobs_of_ci_run_every_tier_strictly() -> None:
         environment = {"PATH": os.environ["PATH"]}  # without the ARGS of the make that runs us
         printed = subprocess.check_output(command, cwd=ROOT, env=environment, text=True)
         assert re.findall(r"--tier (\w+)", printed) == list(Tier)
-
-
-@pytest.mark.external
-def test_each_part_that_is_named_exists_and_says_when_to_run_it() -> None:
-    command = [sys.executable, "-m", "nox", "--list", "--json", "--tags", "nightly", "bench"]
-    sessions = json.loads(subprocess.check_output(command, cwd=ROOT))
-    pages = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
-    text = "".join(page.read_text() for page in pages)
-    shown = re.findall(r'make (nightly|bench) PART=([a-z-]+\b(?<!-)(?!-)|"[a-z -]+")', text)
-    named = {f"{target}-{part}" for target, parts in shown for part in parts.strip('"').split()}
-    assert named
-    named |= {f"nightly-mutation-{part}" for part in PARTS}
-    assert named - {session["session"] for session in sessions} == set()
-    assert [session["session"] for session in sessions if not session["description"]] == []

@@ -9,7 +9,6 @@ import asyncio
 import contextlib
 import gc
 import itertools
-import json
 import logging
 import sys
 from collections.abc import Sequence
@@ -18,7 +17,7 @@ from unittest import mock
 
 from campaigns.groups.history import WITNESS, GroupHistory
 from campaigns.groups.mutants import MUTANTS
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, Unavailable
 from quorate.server.etcd import kv_commands
 from quorate.store.state.leases import Leases
@@ -170,6 +169,6 @@ if __name__ == "__main__":
     logging.disable()
     gc.freeze()  # each run ends with a collection
     results = summary(run_seed(scenario, seed) for seed in range(*map(int, sys.argv[1:3])))
-    results["mutants"] = {promise: seed_that_catches(promise) for promise in MUTANTS}
-    print(json.dumps(results, indent=1))
-    sys.exit(bool(results["failures"] or None in results["mutants"].values()))
+    missed = [promise for promise in MUTANTS if seed_that_catches(promise) is None]
+    results["failures"] += [f"no seed catches the mutant of {promise}" for promise in missed]
+    conclude(results)

@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import enum
 import itertools
-import json
 import random
 import sys
 from collections.abc import Awaitable, Callable
@@ -20,7 +19,7 @@ import pytest
 
 from campaigns.objects.workload import lagging_on_etcd
 from campaigns.postgres.seeded import fail_over
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, ObjectDeleted, OutcomeUnknown, PermissionDenied, WritesLost
 from quorate.client.async_client import core_of
 from quorate.recipes.state_machines.log import MachineLog
@@ -213,5 +212,4 @@ async def scenario(world: World, name: str = "") -> None:
 
 if __name__ == "__main__":
     results = summary(run_seed(scenario, seed) for seed in range(*map(int, sys.argv[1:3])))
-    print(json.dumps(results, indent=1))
-    sys.exit(bool(results["failures"]))
+    conclude(results)

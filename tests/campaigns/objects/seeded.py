@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 import gc
 import itertools
-import json
 import random
 import sys
 from functools import partial
@@ -17,7 +16,7 @@ from unittest import mock
 
 from campaigns.objects.oracle import Record, Subject, check
 from campaigns.objects.workload import HISTORY_CHANGES, Program, small_scale
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, OutcomeUnknown
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
@@ -299,15 +298,10 @@ def campaign(first: int, end: int) -> dict[str, Any]:
     gc.freeze()  # each run ends with a collection
     results = summary(run_seed(scenario, seed) for seed in range(first, end))
     seeds = range(first, end, CONTROL_SHARE)
-    controls = {
-        name: {"seeds": len(seeds), "failed": list(filter(control.fails, seeds))}
-        for name, control in CONTROLS.items()
-    }
-    return results | {"controls": controls}
+    blind = [name for name, control in CONTROLS.items() if not any(map(control.fails, seeds))]
+    results["failures"] += [f"no seed fails in the control {name}" for name in blind]
+    return results
 
 
 if __name__ == "__main__":
-    results = campaign(*map(int, sys.argv[1:3]))
-    print(json.dumps(results, indent=1))
-    is_blind = not all(control["failed"] for control in results["controls"].values())
-    sys.exit(bool(results["failures"]) or is_blind)
+    conclude(campaign(*map(int, sys.argv[1:3])))

@@ -20,7 +20,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import itertools
-import json
 import logging
 import random
 import sys
@@ -29,7 +28,7 @@ from functools import partial
 from typing import Any
 from unittest import mock
 
-from campaigns.seeded_faults import summary
+from campaigns.verdict import conclude, summary
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, RequestFailed, WritesLost
 from quorate.store.api import messages
 from quorate.store.transports.postgres import snapshots
@@ -287,4 +286,4 @@ def campaign(first: int, end: int) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(campaign(*map(int, sys.argv[1:3])), indent=1))
+    conclude(campaign(*map(int, sys.argv[1:3])))

@@ -1,4 +1,4 @@
-"""The long runs of `make nightly PART=commit`. Each writes its figures to benchmarks/results/.
+"""The long runs of `make nightly PART=commit`.
 
     PYTHONPATH=tests python -m campaigns.two_phase [NAME ...]
 
@@ -11,15 +11,9 @@ from __future__ import annotations
 import os
 import random
 import sys
-import time
 from collections.abc import Sequence
 from dataclasses import replace
-from statistics import median
-from typing import Any
 
-from benchmarks.machine import describe_machine
-from benchmarks.recording import Recording
-from campaigns.two_phase.bank import Audit
 from campaigns.two_phase.faults import AT_A_STEP, AT_RANDOM, OF_THE_STORE, Fault
 from campaigns.two_phase.guards import GUARDS, is_needed, problems
 from campaigns.two_phase.random_faults import RandomFaults
@@ -36,8 +30,8 @@ GAP = 80
 # The recovery delay is the default. Decisions are deleted soon, so that deletion meets the faults.
 QUORATE = Settings(keys=True, recovery_delay=1.0, retention=4.0, store_timeout=2.0)
 TWOPHASE = replace(QUORATE, method=Method.TWOPHASE, keys=False)
-
-Figures = dict[str, Any]
+CONTROL = Method.TWOPHASE
+"""SQLAlchemy's own two-phase commit must fail, which shows that the faults do harm."""
 
 
 def open_site(servers: Servers, settings: Settings, replicas: int) -> Site:
@@ -49,70 +43,44 @@ def faults_for(settings: Settings, kinds: Sequence[Fault]) -> list[Fault]:
     return [fault for fault in kinds if settings is QUORATE or fault not in OF_THE_STORE]
 
 
-def summarize(audits: Sequence[Audit], free_s: Sequence[float | None]) -> Figures:
-    times = [seconds for seconds in free_s if seconds is not None]
-    return {
-        "halves": sum(len(audit.halves) for audit in audits),
-        "doubled": sum(len(audit.doubled) for audit in audits),
-        "lies": sum(len(audit.lies) for audit in audits),
-        "prepared": sum(len(audit.prepared) for audit in audits),
-        "money": sum(abs(audit.money) for audit in audits),
-        "locked": free_s.count(None),
-        "free_median_s": round(median(times), 2) if times else None,
-        "free_max_s": round(max(times), 2) if times else None,
-    }
-
-
-def steps(servers: Servers) -> tuple[Figures, bool]:
+def steps(servers: Servers) -> bool:
     """Each fault at each step. With Quorate, each style meets each fault and each step twice."""
-    rows = []
+    failing = set()
     for settings, replicas in (QUORATE, 3), (TWOPHASE, 1):
         with open_site(servers, settings, replicas) as site:
             styles = list(Style) if settings is QUORATE else [Style.BLOCKING]
-            for row_number, fault in enumerate(faults_for(settings, AT_A_STEP)):
-                trials = [
-                    run_trial(site, fault, step, styles[number % len(styles)])
-                    for number, step in enumerate(COMMIT_STEPS, row_number)
-                ]
-                for trial in trials:
+            for first_style, fault in enumerate(faults_for(settings, AT_A_STEP)):
+                for number, step in enumerate(COMMIT_STEPS, first_style):
+                    trial = run_trial(site, fault, step, styles[number % len(styles)])
                     print(settings.method, fault, trial.step, trial.free_s, trial.problems)
-                row = {"method": settings.method, "fault": fault, "trials": len(trials)}
-                row["failed"] = sum(bool(trial.problems) for trial in trials)
-                audits = [trial.audit for trial in trials]
-                rows.append(row | summarize(audits, [trial.free_s for trial in trials]))
-    return {"rows": rows}, only_twophase_fails(rows)
+                    if trial.problems:
+                        failing.add(settings.method)
+    return failing == {CONTROL}
 
 
-def transfers(servers: Servers) -> tuple[Figures, bool]:
+def transfers(servers: Servers) -> bool:
     """Random faults. The store's wire can only be cut if the store has one replica."""
     seed = int(os.environ.get("SEED") or random.getrandbits(32))
-    rows = []
+    failing = set()
     for settings, replicas in (QUORATE, 3), (QUORATE, 1), (TWOPHASE, 1):
         with open_site(servers, settings, replicas) as site:
             faults = faults_for(settings, AT_RANDOM)
             run = RandomFaults(site, seed).run(faults, transfers=TRANSFERS // 2, gap=GAP)
         print(f"SEED={seed}", settings.method, run)
-        row = {"method": settings.method, "replicas": replicas, "failed": bool(run.problems)}
-        row |= {"committed": run.audit.committed, "struck": run.struck, "told": run.told}
-        row["styles"] = run.styles
-        rows.append(row | summarize([run.audit], run.free_s))
-    return {"seed": seed, "rows": rows}, only_twophase_fails(rows)
+        if run.problems:
+            failing.add(settings.method)
+    return failing == {CONTROL}
 
 
-def guards(servers: Servers) -> tuple[Figures, bool]:
-    """The scenario of each guard, with the guard and without."""
-    rows = []
+def guards(servers: Servers) -> bool:
+    """The scenario of each guard must pass with the guard, and fail without it."""
+    has_passed = True
     for name in GUARDS:
-        if not is_needed(name, servers.xa):
-            continue
-        row = {"rule": name, "with": problems(name, servers, is_removed=False)}
-        rows.append(row | {"without": problems(name, servers, is_removed=True)})
-        print(rows[-1])
-    return {"rows": rows}, all(row["without"] and not row["with"] for row in rows)
-
-
-def only_twophase_fails(rows: Sequence[Figures]) -> bool:
-    return {row["method"] for row in rows if row["failed"]} == {Method.TWOPHASE}
+        if is_needed(name, servers.xa):
+            kept, removed = (problems(name, servers, is_removed=it) for it in (False, True))
+            print(f"{name}: with it {kept}, without it {removed}")
+            has_passed &= bool(removed) and not kept
+    return has_passed
 
 
 CAMPAIGNS = {campaign.__name__: campaign for campaign in (steps, guards, transfers)}
@@ -121,13 +89,8 @@ SERVERS = {kind.scheme: kind for kind in (MySQL, MariaDB)}
 
 def run(name: str, server: str) -> bool:
     """Run a campaign on PostgreSQL and one other server, and return whether it has passed."""
-    recording, started = Recording(f"commit-{name}-{server}"), time.monotonic()
     with start_servers(SERVERS[server]) as servers:
-        [(version,)] = servers.xa.create_database().sql("SELECT VERSION()")
-        figures, has_passed = CAMPAIGNS[name](servers)
-    figures |= {"version": version.partition("-")[0], "seconds": round(time.monotonic() - started)}
-    figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
-    recording.save(figures)
+        has_passed = CAMPAIGNS[name](servers)
     print(name, "on", server, "passed" if has_passed else "FAILED")
     return has_passed
 

@@ -15,8 +15,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 import quorate
-from benchmarks.machine import describe_machine
-from benchmarks.recording import Recording
 from campaigns.two_phase import uploader
 from campaigns.two_phase.uploader import CONTENTS, STEPS, UploadStyle
 from quorate.sql import Coordinator, FileDirectory
@@ -94,7 +92,6 @@ def run_trial(
 
 
 def main() -> int:
-    recording = Recording("commit-uploads")
     trials: list[UploadTrial] = []
     with (
         tempfile.TemporaryDirectory() as folder,
@@ -107,11 +104,7 @@ def main() -> int:
                 path = Path(folder, str(len(trials)))
                 trials.append(run_trial(store, database, path, step, style))
                 print(*trials[-1], sep="; ", flush=True)
-    failed = sum(not trial.has_passed for trial in trials)
-    figures = {"rows": [trial._asdict() for trial in trials], "failed": failed}
-    figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[0], 1)}
-    recording.save(figures)
-    return 1 if failed else 0
+    return 0 if all(trial.has_passed for trial in trials) else 1
 
 
 if __name__ == "__main__":
