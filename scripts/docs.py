@@ -44,7 +44,8 @@ def build(folder: Path) -> Path:
     settings["nav"] = expand(settings["nav"], [*pages, *PROJECT_PAGES.values()])
     python = settings["plugins"]["mkdocstrings"]["handlers"]["python"]
     python["paths"] = [str(ROOT / "src")]
-    python["options"]["extensions"] = [str(ROOT / "scripts/docsite/griffe_examples.py")]
+    extension = str(ROOT / "scripts/docsite/griffe_docstrings.py")
+    python["options"]["extensions"] = [{extension: {"replacements": api.site_docstrings()}}]
     (folder / "mkdocs.yml").write_text(json.dumps(settings))  # JSON is YAML
     run_zensical(folder)
     return folder / "site"

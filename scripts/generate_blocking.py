@@ -95,7 +95,7 @@ def generate(blocking_file: Path) -> str:
                 f"{blocking_file}:{old.lineno}: the custom body of {blocking.name}.{method.name} "
                 f"does not use {', '.join(unused)}; pass each argument on to the asyncio method"
             )
-        methods.append(f"\n{_translate(_split(twin_text, method)[0])}{body}")
+        methods.append(f"\n{translate(_split(twin_text, method)[0])}{body}")
 
     text = handwritten + MARKER + "".join(methods)
     imports = "".join(_imports_for(twin_file, text))
@@ -128,7 +128,8 @@ def _split(text: str, method: ast.FunctionDef | ast.AsyncFunctionDef) -> tuple[s
     return "".join(lines[start:docstring_end]), "".join(lines[docstring_end : method.end_lineno])
 
 
-def _translate(text: str) -> str:
+def translate(text: str) -> str:
+    """Turn an asyncio signature or docstring into the blocking one."""
     for pattern, replacement in TRANSLATIONS.items():
         text = re.sub(pattern, replacement, text)
     return text
@@ -155,7 +156,7 @@ def _forwarding_statement(method: ast.FunctionDef | ast.AsyncFunctionDef) -> str
     if isinstance(method, ast.AsyncFunctionDef):
         call = f"self._loop.{'call' if method.name in READS else 'write'}({call})"
     assert method.returns is not None, f"{method.name} needs a return annotation"
-    result = _translate(ast.unparse(method.returns)).partition("[")[0]
+    result = translate(ast.unparse(method.returns)).partition("[")[0]
     if result in WRAPPERS:
         call = f"{result}(self._loop, {call})"
     return call if result == "None" else f"return {call}"

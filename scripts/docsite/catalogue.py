@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cache
 from importlib import import_module
 
 from docsite.diagrams import standalone, timeline
@@ -99,8 +100,8 @@ def _page(protocol: Protocol, with_playground: bool) -> str:
         "*A run without failures, in which each message takes 1 ms. Green dots are outputs.*\n",
         *(f"{escape(paragraph)}\n" for paragraph in protocol.description[1:]),
         table(("Fact", "Value"), facts),
-        _section("Roles", ("Role", "Duty"), _described(protocol.roles)),
-        _section("Messages", ("Message", "Meaning"), _described(protocol.messages)),
+        _classes(protocol, "Roles", ("Role", "Duty"), protocol.roles),
+        _classes(protocol, "Messages", ("Message", "Meaning"), protocol.messages),
         _section("Properties", ("Property", "Must hold"), properties),
         _section("Worlds", ("World", "Settings"), worlds),
         _section("Mutants", ("Mutant", "Mistake", "Violates"), mutants),
@@ -118,8 +119,36 @@ def _section(title: str, headings: tuple[str, ...], rows: list[tuple[str, ...]])
     return f"## {title}\n\n{table(headings, rows)}" if rows else ""
 
 
-def _described(classes: Iterable[type]) -> list[tuple[str, ...]]:
-    return [(f"`{each.__name__}`", escape(paragraphs(each)[0])) for each in classes]
+def _classes(
+    protocol: Protocol, title: str, headings: tuple[str, str], classes: Iterable[type]
+) -> str:
+    """Describe the roles or the messages of a protocol, and link to those of other protocols."""
+    rows = []
+    borrowed: dict[str, list[str]] = {}
+    for each in classes:
+        if (owner := _owners()[each]) == protocol.name:
+            rows.append((f"`{each.__name__}`", escape(paragraphs(each)[0])))
+        else:
+            borrowed.setdefault(owner, []).append(f"`{each.__name__}`")
+    parts = [table(headings, rows)] if rows else []
+    for owner, names in borrowed.items():
+        link = f"[{find(owner).title}]({owner}.md#{title.lower()})"
+        parts.append(f"Described under {link}: {', '.join(names)}.\n")
+    return "\n".join([f"## {title}\n", *parts]) if parts else ""
+
+
+@cache
+def _owners() -> dict[type, str]:
+    """Map each role and message to the name of the protocol whose page describes it.
+
+    That is the protocol whose module defines the class, or else the first one that uses it.
+    """
+    owners: dict[type, str] = {}
+    for protocol in all_protocols():
+        for each in (*protocol.roles, *protocol.messages):
+            if each not in owners or protocol.name in each.__module__.split("."):
+                owners[each] = protocol.name
+    return owners
 
 
 def _commands(protocol: Protocol) -> list[str]:

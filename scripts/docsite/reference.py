@@ -9,41 +9,20 @@ import re
 import textwrap
 from types import ModuleType
 
-from docsite.api import SECTION
-from docsite.markup import block, escape, fill, link_to_source, printed, table
+from docsite import command_line
+from docsite.docstrings import SECTION
+from docsite.markup import escape, fill, link_to_source, table
 from docsite.variables import variables_of
 from quorate import properties
-from quorate.cli import run
-from quorate.cli.commands import SECTIONS
 from quorate.kernel import Property
 from quorate.protocols import paragraphs
 
-COMMAND_LINE = "reference/cli.md"
 PROPERTIES = "reference/properties.md"
 
 
 def pages() -> dict[str, str]:
     """Render the pages, by their paths in docs/."""
-    return {COMMAND_LINE: _command_line(), PROPERTIES: _properties()}
-
-
-def output_of(*arguments: str) -> str:
-    """Run a `quorate` command, which must succeed, and return its output."""
-
-    def succeed() -> None:
-        if code := run(list(arguments)):
-            raise RuntimeError(f"quorate {' '.join(arguments)} exited with {code}")
-
-    return printed(succeed)
-
-
-def _command_line() -> str:
-    parts = []
-    for group, commands in SECTIONS.items():
-        parts.append(f"## {group}\n")
-        for name in commands:
-            parts += [f"### quorate {name}\n", block(output_of(*name.split(), "--help"))]
-    return fill(COMMAND_LINE, commands="\n".join(parts))
+    return {command_line.PAGE: command_line.page(), PROPERTIES: _properties()}
 
 
 def _properties() -> str:
