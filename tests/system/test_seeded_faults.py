@@ -38,35 +38,35 @@ EARLIER_PARTS = ("registers", "locks")
 @pytest.mark.parametrize(
     ("seed", "at_once", "kinds"),
     [
-        # A replica that others had not seen for two starts was mistaken for a copy of itself.
+        # A replica that others have not seen for two starts must not be taken for a copy of itself.
         (1000, 2, EARLIER),
-        # A backup was mistaken for the original, which had continued since.
+        # A backup must not be taken for the original, which has continued since.
         (0, 2, ("older",)),
-        # A replica with a damaged snapshot did not say what to do about it.
+        # A replica with a damaged snapshot must say what to do about it.
         (1, 1, ("disk corruption",)),
-        # A replica with a slow disk let the store's time jump ahead before it was known to lead.
-        # Leases ended early, and later ones never.
+        # A replica with a slow disk must not advance the store's time before it is known to lead.
+        # Leases would end early, and later ones never.
         (20, 2, tuple(FaultKind)),
         (0, 2, ("emptied",)),
-        # A power loss undid how a disk had been told from its copy, so it was mistaken for another.
+        # A power loss must not undo the marks that tell a disk from its copy.
         (401, 2, tuple(FaultKind)),
-        # A leader waited for a change of members that it had learned of during its election.
+        # A leader must not wait for a change of members that it has learned of during its election.
         (35, 2, tuple(FaultKind)),
-        # An emptied replica truncated its log before it knew the members, and then forgot that.
+        # An emptied replica that truncates its log before it knows the members must remember that.
         (1375, 2, tuple(FaultKind)),
-        # A client read the leader's clock only once. After a minute of drift, all writes were late.
+        # A client must read the leader's clock again, or drift would make all its writes late.
         (905, 1, tuple(FaultKind)),
-        # A disk that had been full accepted no large writes, although it had space again.
+        # A disk that has been full must accept large writes once it has space again.
         (1769, 2, tuple(FaultKind)),
-        # A greeting delayed for seconds by a cut link took the vote of the sender's new disk.
+        # A greeting that a cut link has delayed must not take the vote of the sender's new disk.
         (1623, 2, tuple(FaultKind)),
-        # A replica that started without spare files served no clients, but led.
+        # A replica that starts without spare files must not lead while it serves no clients.
         (5266, 2, tuple(FaultKind)),
-        # A replica that lagged behind mistook a disk that was new to it for an older copy.
+        # A lagging replica must not take a disk that is new to it for an older copy.
         (5290, 2, tuple(FaultKind)),
-        # A replica that returned had to learn that members had changed, but no replica led.
+        # A replica that returns must learn of new members, although no replica leads.
         (5747, 2, tuple(FaultKind)),
-        # A client that could not reach the leader waited, although it reached the others.
+        # A client that cannot reach the leader must be served through the others.
         (14, 1, ("unreachable",)),
     ],
 )

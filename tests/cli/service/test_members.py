@@ -305,7 +305,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
 def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """The command used to wait for half a minute, and then report that there was no leader."""
+    """If the command kept waiting for n1, it would report that there is no leader."""
     leads, asked = ["n1"], []
     voters = dict.fromkeys(NAMES, "voter")
 

@@ -360,7 +360,7 @@ def test_stores_with_the_same_revision_have_different_hashes() -> None:
 def test_a_history_that_needs_the_ends_of_writes_is_not_called_violated(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """The history is correct, but used to be called violated."""
+    """The history is correct, but the value of its write appears only when that call ends."""
     recorder = Recorder()
     for name in ("write", "read"):
         recorder.call(1, name)

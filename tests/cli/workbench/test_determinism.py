@@ -152,7 +152,7 @@ def test_a_list_in_a_message_is_also_rejected_by_the_simulator(tmp_path: Path) -
 def test_a_trace_written_from_python_says_how_it_can_be_replayed(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """The error used to be that there is no protocol ''."""
+    """Its header names no protocol, and an error about the protocol '' would not help."""
     Trace(Header(protocol="", executor="check"), ()).write(tmp_path / "run.json")
     assert run(["replay", str(tmp_path / "run.json")]) != 0
     assert 'header=Header(protocol="FILE.py"' in " ".join(capsys.readouterr().err.split())

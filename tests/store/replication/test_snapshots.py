@@ -209,8 +209,7 @@ def test_an_unfinished_snapshot_takes_no_space_from_the_next_one(tmp_path: Path)
 
 @pytest.mark.usefixtures("small_chunks")
 def test_a_replica_goes_on_when_its_directory_is_moved(tmp_path: Path) -> None:
-    """This happens when the directory of a program that contains the cluster is renamed. The
-    replica used to end."""
+    """This happens when the directory of a program that contains the cluster is renamed."""
     (tmp_path / "data").mkdir()
     snapshots = saved(tmp_path / "data/n1", 1)
     (tmp_path / "data").rename(tmp_path / "moved")

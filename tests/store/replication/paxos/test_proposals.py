@@ -70,7 +70,7 @@ def test_a_write_that_came_too_late_does_not_begin_a_round() -> None:
 
 
 def test_an_entry_has_only_as_many_commands_as_can_be_applied_quickly() -> None:
-    """Replicas process no messages meanwhile. Applying 90,000 short commands took a second."""
+    """Replicas process no messages meanwhile, and 90,000 short commands take about a second."""
     leader = Leader()
     leader.propose(*[messages.Write(1, 1, 1, 0, [messages.Delete(b"k")] * 512)] * 100)
     [entry] = leader.node.entries()
