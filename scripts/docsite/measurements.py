@@ -51,12 +51,6 @@ def pages() -> dict[str, str]:
         "locks": lambda: (
             _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over())
         ),
-        "service-under-faults": lambda: (
-            _faults()
-            | _sections(floods=_floods(), short=_short_connections(), decoders=_decoders())
-            | _sections(embedded=_embedded_faults(), volumes=_wrong_volumes())
-            | _sections(deposed=_deposed_leaders(), healthy=_healthy_stores(), slow=_slow_leader())
-        ),
         "overload": overload.parts,
         "databases": lambda: _atomic_commit() | _sections(outbox=_outbox()),
         "growth": growth.parts,

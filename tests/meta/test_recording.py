@@ -70,10 +70,10 @@ def test_a_result_that_spans_two_commits_is_marked_as_modified(checkout: Path) -
 
 
 def test_each_result_names_its_commit_and_the_pages_print_it() -> None:
-    """Three results have no page of measurements, because only decision records quote them."""
+    """Four results have no page of measurements, because only other pages quote them."""
     pages = "".join(path.read_text("utf-8") for path in (DOCS / "measurements").glob("*.md"))
     unprinted = set()
     for path in (ROOT / RESULTS).glob("*.json"):
         if f"/{path.name}) | `{json.loads(path.read_bytes())['origin']['commit']}`" not in pages:
             unprinted.add(path.stem)
-    assert unprinted == {"check", "simulate", "viewer"}, "run `make pages`"
+    assert unprinted == {"check", "simulate", "slow-leader", "viewer"}, "run `make pages`"

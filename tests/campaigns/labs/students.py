@@ -2,8 +2,8 @@
 
 Usage: PYTHONPATH=tests python -m campaigns.labs.students [DESIGN | DESIGN.SOLUTION ...]
 
-Prints rows for docs/measurements/labs.md. The exit code is 1 if a grade is wrong. The held-out
-mistakes, one of which is known to pass, are graded only if they are named.
+Prints the first stage that fails each solution. The exit code is 1 if a grade is wrong. The
+held-out mistakes, one of which is known to pass, are graded only if they are named.
 """
 
 from __future__ import annotations
@@ -26,8 +26,7 @@ from support.workbench.labs.submissions import (
 def main(chosen: list[str]) -> int:
     wrong = 0
     for design in DESIGNS:
-        descriptions = {name: mistake.__doc__ for name, mistake in mistakes(design).items()}
-        for name, description in {CORRECT: "None.", **descriptions}.items():
+        for name in (CORRECT, *mistakes(design)):
             if (chosen or design in HELD_OUT) and {design, f"{design}.{name}"}.isdisjoint(chosen):
                 continue
             with tempfile.TemporaryDirectory() as folder:
@@ -36,8 +35,7 @@ def main(chosen: list[str]) -> int:
             wrong += (verdict.stage is None) != (name == CORRECT)
             reason = verdict.detail.partition(":")[0]
             grade = f"fails `{verdict.stage}`: {reason}" if verdict.stage else "passes"
-            row = (f"`{design}.{name}`", description, grade, f"{verdict.cpu_s:.1f} s")
-            print("|", *(f"{cell} |" for cell in row), flush=True)
+            print(f"{design}.{name} {grade}", flush=True)
     return int(wrong > 0)
 
 

@@ -1,9 +1,9 @@
-"""The correct solutions of each lab pass, and each mistake fails where the site says."""
+"""The correct solutions of each lab pass, and each mistake fails where grades.toml says."""
 
 from __future__ import annotations
 
 import random
-import re
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -24,9 +24,12 @@ from support.workbench.labs.submissions import (
     write_submission,
 )
 
-PAGE = (ROOT / "docs/measurements/labs.md").read_text()
-FAILS_AT = dict(re.findall(r"^\| `(\S+)` \|.*\| fails `(\S+)`", PAGE, re.MULTILINE))
-PASSING = re.findall(r"^\| `(\S+)` \|.*\| \*\*passes", PAGE, re.MULTILINE)
+GRADES = {
+    f"{design}.{mistake}": stage
+    for design, stages in tomllib.loads(Path(__file__).with_name("grades.toml").read_text()).items()
+    for mistake, stage in stages.items()
+}
+FAILS_AT = {mistake: stage for mistake, stage in GRADES.items() if stage != "passes"}
 CHEAP = [
     "reliable_link.GivesUp",
     "reliable_link.DeduplicatesByContent",
@@ -56,10 +59,10 @@ def edited(folder: Path, lab: str, *edits: tuple[str, str]) -> str:
     return str(folder / "solution.py")
 
 
-def test_the_grade_of_each_mistake_is_published() -> None:
+def test_each_mistake_has_an_expected_grade() -> None:
     assert {len(mistakes(lab)) for lab in NAMES} == {5}
     known = {f"{design}.{name}" for design in DESIGNS for name in mistakes(design)}
-    assert {*FAILS_AT, *PASSING} == known
+    assert set(GRADES) == known
 
 
 @pytest.mark.parametrize(
