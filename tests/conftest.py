@@ -6,7 +6,6 @@ import contextlib
 import gc
 import logging
 import os
-import re
 import shutil
 import signal
 from collections.abc import Callable, Generator, Iterator
@@ -112,20 +111,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     """Skip tests that only `make nightly` runs."""
     if "QUORATE_SEEDS" in os.environ:
         return
-    config.hook.pytest_deselected(items=[item for item in items if is_nightly(item)])
-    items[:] = [item for item in items if not is_nightly(item)]
-
-
-def is_nightly(item: pytest.Item) -> bool:
-    """Whether a test is marked `nightly`. So is a test that needs MySQL: one with that fixture, or
-    with the word `mysql` in the name of its case."""
-    if "mysql_server" in getattr(item, "fixturenames", ()) or is_mysql_case(item):
-        return True
-    return is_marked(item, "nightly")
-
-
-def is_mysql_case(item: pytest.Item) -> bool:
-    return "mysql" in re.split(r"\W", case_of(item))
+    config.hook.pytest_deselected(items=[item for item in items if is_marked(item, "nightly")])
+    items[:] = [item for item in items if not is_marked(item, "nightly")]
 
 
 @pytest.hookimpl(wrapper=True)
@@ -134,8 +121,7 @@ def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
     made = yield
     if isinstance(made, list) and made:
         for mark in made[0].iter_markers():
-            kept = mark.args if mark.name == "essential" else mark.kwargs.get("except_for", ())
-            unknown = set(kept) - set(map(case_of, made))
+            unknown = set(mark.kwargs.get("except_for", ())) - set(map(case_of, made))
             assert not unknown, f"{made[0].originalname} has no cases {unknown}"
     return made
 
@@ -227,7 +213,6 @@ def mysql_server() -> Iterator[Server]:
     """The MySQL server of this pytest worker. It starts when a test first needs it."""
     from support.servers.mysql import MySQL
 
-    assert "QUORATE_SEEDS" in os.environ, "only nightly tests may use MySQL"
     with MySQL() as server:
         yield server
 

@@ -238,6 +238,7 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
             salvage([directory], tmp_path / "scratch")
 
 
+@pytest.mark.slow
 def test_an_unusable_disk_is_rejected_with_the_reason(tmp_path: Path) -> None:
     def refused(why: str, *directories: Path) -> None:
         before = [contents(each) for each in directories]

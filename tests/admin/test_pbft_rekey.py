@@ -170,6 +170,7 @@ def test_the_view_change_of_a_replaced_disk_does_not_count(is_recovered: bool) -
     assert not result_of(scenario)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("4-False", "4-True")
 @pytest.mark.parametrize(("count", "signed"), [(1, False), (4, False), (4, True)])
@@ -248,6 +249,7 @@ async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: 
     await asyncio.sleep(1)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("n3 n4 n1 n2-False", "n3 n4 n1 n2-True")
 @pytest.mark.parametrize("signed", [False, True])
@@ -272,6 +274,7 @@ def test_a_wiped_replica_joins_a_view_that_began_under_old_keys(nodes: str, sign
     result_of(scenario)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 def test_what_a_replica_has_claimed_under_its_old_key_does_not_silence_it() -> None:
     async def scenario(world: World) -> None:
@@ -319,6 +322,7 @@ async def who_accepts_the_thief(world: World) -> set[str]:
     return accepting
 
 
+@pytest.mark.slow
 def test_an_old_key_is_rejected_by_replicas_and_clients() -> None:
     assert result_of(who_accepts_the_thief) == set()
 
@@ -345,6 +349,7 @@ async def running_beside_a_forger(world: World) -> list[str]:
     return [node for node in NAMES[:3] if world.host(node).running]
 
 
+@pytest.mark.slow
 def test_only_the_operator_can_replace_keys() -> None:
     assert result_of(running_beside_a_forger) == ["n1", "n2", "n3"]
     with without("only the operator signs a roster"):

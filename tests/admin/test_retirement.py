@@ -20,6 +20,7 @@ from support.store.fakes import first_write
 from support.system.simulated_pbft import SimulatedCluster, beside_cluster
 
 
+@pytest.mark.slow
 def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
     async def main(world: World) -> None:
         start_service(world)
@@ -33,6 +34,7 @@ def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
     simulate(main, seeds=2)
 
 
+@pytest.mark.slow
 def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -> None:
     async def main(world: World) -> None:
         start_service(world)
@@ -84,6 +86,7 @@ def test_a_plain_put_that_retires_the_store_is_reported() -> None:
     assert changes == [Retirement]
 
 
+@pytest.mark.slow
 def test_a_forgotten_worker_runs_nothing_and_reports_why() -> None:
     async def main(world: World) -> None:
         start_service(world)

@@ -8,8 +8,6 @@ import pytest
 
 from support.client.programs import Program
 
-pytestmark = pytest.mark.slow
-
 PATCH = "from gevent import monkey; monkey.patch_all()"
 CREATE = "import quorate; client = quorate.Client(timeout=30)"
 USE_AND_FORK = """
@@ -60,8 +58,8 @@ EVERYTHING = """
 """
 
 
+@pytest.mark.slow(except_for=["patched first"])
 @pytest.mark.parametrize("order", ORDERS)
-@pytest.mark.essential("patched first")
 def test_greenlets_share_a_client(order: str, folder: Path) -> None:
     with Program(folder, *ORDERS[order], EVERYTHING) as program:
         assert program.finish() == ["not mine", "first query", "second query", "[1, 2, 3, 4, 5]"]
@@ -77,6 +75,7 @@ HOG = """
 """
 
 
+@pytest.mark.slow
 def test_a_lease_is_renewed_while_a_greenlet_computes(endpoints: str) -> None:
     by_name = endpoints.replace("127.0.0.1", "localhost")
     with Program(by_name, PATCH, CREATE, HOG) as program:

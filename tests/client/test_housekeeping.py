@@ -58,7 +58,7 @@ async def test_a_store_with_enough_room_costs_no_request(site: Site) -> None:
     assert (read.call_count, write.call_count) == (0, 1)
 
 
-@pytest.mark.slow("paxos", "pbft")
+@pytest.mark.slow(except_for=["one replica"])
 @pytest.mark.parametrize("name", PACING_STORES)
 def test_one_put_has_keys_reclaimed_once_they_expire(name: str) -> None:
     async def program(where: Any) -> None:

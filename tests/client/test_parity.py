@@ -108,6 +108,7 @@ def test_both_clients_are_created_alike() -> None:
     assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
 
 
+@pytest.mark.slow
 def test_the_blocking_client_works_in_a_thread_of_trio(tmp_path: Path) -> None:
     with quorate.Client(tmp_path) as client:
 

@@ -70,6 +70,7 @@ def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
     assert_same(recorded(version, "folder.json"), found, but=("fencing tokens",))
 
 
+@pytest.mark.slow
 @each_version
 @each_cluster
 def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path) -> None:
@@ -101,6 +102,7 @@ def load_dump(version: str, database: Database) -> None:
     )
 
 
+@pytest.mark.external
 @each_version
 def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None:
     expected = recorded(version, "postgres.json")
@@ -120,6 +122,7 @@ def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None
     asyncio.run(main())
 
 
+@pytest.mark.external
 @each_version
 def test_a_retired_store_stays_retired_and_can_still_move(
     version: str, postgres: Database, tmp_path: Path
@@ -140,6 +143,7 @@ def test_a_retired_store_stays_retired_and_can_still_move(
     asyncio.run(main())
 
 
+@pytest.mark.external("postgres-0.1.0")
 @each_version
 @pytest.mark.parametrize("name", ["folder", "paxos", "pbft", "postgres"])
 def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:

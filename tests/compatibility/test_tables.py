@@ -89,6 +89,7 @@ def test_scheduled_messages_go_on(version: str) -> None:
         assert [it.name for it in outbox.scheduled(database)] == ["once"]
 
 
+@pytest.mark.external
 @each_version
 def test_atomic_commit_goes_on(
     version: str, postgres: Database, mariadb: Database, tmp_path: Path

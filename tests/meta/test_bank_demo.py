@@ -74,10 +74,9 @@ def banks_shown(folder: Path, start: int) -> list[str]:
     return re.findall(r"ada \d+.* transfers", demo.output)
 
 
-@pytest.mark.slow
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.nightly("2")
 @pytest.mark.parametrize("starts", [1, 2])
-@pytest.mark.essential
 def test_each_start_resumes_the_bank_and_survives_a_failover(tmp_path: Path, starts: int) -> None:
     prepare(tmp_path / "data", 0, 0, None, signed=False)
     last = "ada 1000, grace 1000, leslie 1000 after 0 transfers"

@@ -8,6 +8,8 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
+import pytest
+
 from docsite import decisions
 from quorate.cli.commands import all_commands, load
 from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
@@ -90,6 +92,7 @@ def definitions(path: Path) -> Iterator[str]:
             yield from (f"{node.name}.{getattr(each, 'name', '')}" for each in node.body)
 
 
+@pytest.mark.slow
 def test_every_function_that_a_page_names_with_its_file_exists() -> None:
     """Such as `runtime/wal.py:Wal.append`, relative to any folder of the package."""
 

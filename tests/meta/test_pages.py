@@ -78,6 +78,7 @@ def test_no_page_has_a_template_field_or_markup_that_only_the_site_renders() -> 
     assert found == []
 
 
+@pytest.mark.slow
 def test_every_link_leads_to_a_file_and_an_anchor_in_the_repository() -> None:
     files = [path for path in tracked() if path.exists()]
     repository = {*files, *(folder for path in files for folder in path.parents)}

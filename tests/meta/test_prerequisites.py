@@ -26,7 +26,7 @@ def install(folder: Path, *names: str, script: str = "") -> None:
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The root of a machine that has no programs."""
-    monkeypatch.setattr(prerequisites, "allows_programs", True)
+    monkeypatch.setattr(prerequisites, "allowed", prerequisites.EVERY_PACKAGE)
     monkeypatch.setattr(prerequisites, "BUILD", tmp_path / "build")
     monkeypatch.setattr(prerequisites, "SYSTEM_FOLDERS", [f"{tmp_path}/system/*"])
     monkeypatch.setattr(install_programs, "ETC", tmp_path)
@@ -103,6 +103,7 @@ def test_the_gate_of_ci_is_strict(tmp_path: Path) -> None:
     assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"test-all 1\nlint 1\n"
 
 
+@pytest.mark.slow
 def test_no_test_runs_a_prerequisite_by_its_bare_name() -> None:
     """Such a test passes on a machine that has everything, and fails for other contributors."""
     names = "|".join(PACKAGE_OF)

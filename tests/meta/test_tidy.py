@@ -7,6 +7,8 @@ import inspect
 import re
 from pathlib import Path
 
+import pytest
+
 from quorate._util.exports import source_owner
 from support.meta.source import (
     NEED_A_PROJECT,
@@ -27,6 +29,7 @@ def is_of_a_protocol(path: Path) -> bool:
     return CATALOGUE in path.parents and path != CATALOGUE / "__init__.py"
 
 
+@pytest.mark.slow
 def test_each_public_method_has_a_docstring() -> None:
     """An override is documented by the original, which ruff's rule for methods does not know."""
     paths = [path for path in files() if path.name != "__main__.py"]
@@ -61,6 +64,7 @@ def silent_methods(path: Path, cls: type) -> list[str]:
 LOCAL_ADDRESS = re.compile(r"/(root|home|tmp)/\w+|https?://[^ ]*(pypi|proxy)")
 
 
+@pytest.mark.slow
 def test_no_file_mentions_a_machine() -> None:
     found = []
     for path in tracked():

@@ -1,4 +1,4 @@
-"""Each test runs in exactly one tier, and the quick tier uses no program of the machine."""
+"""Marks alone decide the tier of a test, and a test that lacks one is told which."""
 
 from __future__ import annotations
 
@@ -6,70 +6,103 @@ import os
 import re
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
 
-from record_slow_tests import slow_tests
-from support.paths import TESTS
+from support.paths import ROOT, TESTS
+from support.tiers import is_file_of_rest
 
-FILES = {
-    "conftest.py": """
+CONFTEST = """
 import os
 from support import tiers
-tiers.MEASURED_AS_SLOW.update(["test_mixed.py::test_measured", "test_mixed.py::test_property"])
 def pytest_configure(config):
     config.pluginmanager.register(tiers.TierTests(tiers.Tier(os.environ["TIER"])))
-""",
+"""
+FILES = {
     "test_mixed.py": """
 import pytest
-from hypothesis import given, strategies
 from support.prerequisites import program
-@pytest.fixture
+@pytest.fixture(params=["plain", pytest.param("marked", marks=pytest.mark.external)])
 def browser(): ...
-def test_page(browser): ...
-def test_measured(): ...
-@given(strategies.none())
-def test_property(value): ...
-def test_unmarked(): program("git")
-@pytest.mark.slow("long", "kept")
-@pytest.mark.essential("kept")
+def test_fixture(browser): ...
+@pytest.mark.slow("long")
 @pytest.mark.external("tool")
-@pytest.mark.parametrize("name", ["plain", "long", "kept", "tool", "psycopg-async"])
+@pytest.mark.parametrize("name", ["postgres", "long", "tool"])
 def test_case(name): ...
+@pytest.mark.slow(except_for=["short"])
+@pytest.mark.parametrize("name", ["short", "long"])
+def test_exception(name): ...
+def test_unmarked_program(): program("git")
+def test_unmarked_package(): import not_installed
+def test_wrong(): assert False
+@pytest.mark.external
+def test_unmarked_mysql(): program("mysqld")
 """,
     "test_unimported.py": "import os, pytest\npytestmark = pytest.mark.external\n"
     "assert os.environ['TIER'] == 'rest'\ndef test_file(): ...",
+    "test_unmarked_file.py": "import os\nif os.environ['TIER'] == 'quick': import not_installed",
 }
 
 
 @pytest.mark.parametrize(
-    ("tier", "passed", "failed"),
+    ("tier", "passed", "advised"),
     [
-        ("quick", "property case[plain] case[kept]", ["unmarked"]),
-        ("rest", "page measured case[long] case[tool] case[psycopg-async] file", []),
+        (
+            "quick",
+            "fixture[plain] case[postgres] exception[short]",
+            {
+                "unmarked_file": "external",
+                "unmarked_program": "external",
+                "unmarked_package": "external",
+                "wrong": None,
+            },
+        ),
+        (
+            "rest",
+            "fixture[marked] case[long] case[tool] exception[long] file",
+            {"unmarked_mysql": "nightly"},
+        ),
     ],
     ids=["quick", "rest"],
 )
-def test_a_tier_runs_its_tests(tier: str, passed: str, failed: list[str], tmp_path: Path) -> None:
-    for name, text in FILES.items():
+def test_a_tier_runs_its_tests_and_names_forgotten_marks(
+    tier: str, passed: str, advised: dict[str, str | None], tmp_path: Path
+) -> None:
+    """Names such as `browser` and `postgres` move no test. `advised` has the tests that must fail,
+    each with the mark that its failure must name."""
+    for name, text in {"conftest.py": CONFTEST, **FILES}.items():
         (tmp_path / name).write_text(text)
     variables = {"TIER": tier, "PYTHONPATH": str(TESTS), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    command = [sys.executable, "-m", "pytest", "-rA", "--color=no"]
+    options = ["-rp", "--color=no", "--tb=short", "--continue-on-collection-errors"]
     output = subprocess.run(
-        command, cwd=tmp_path, env=os.environ | variables, capture_output=True, text=True
+        [sys.executable, "-m", "pytest", *options],
+        cwd=tmp_path,
+        env=os.environ | variables,
+        capture_output=True,
+        text=True,
     ).stdout
     assert re.findall(r"PASSED \S+::test_(\S+)", output) == passed.split()
-    assert re.findall(r"FAILED \S+::test_(\S+)", output) == failed
+    _, *parts = re.split(r"^_+ (?:ERROR collecting )?test_(\w+)\S* _+$", output, flags=re.M)
+    marks = [
+        next(iter(re.findall(r"add\s@pytest\.mark\.(\w+)", text)), None) for text in parts[1::2]
+    ]
+    assert dict(zip(parts[::2], marks, strict=True)) == advised
     assert ("make test-all" in output) == (tier == "quick")
 
 
-def test_each_file_keeps_its_fastest_test_in_the_quick_tier(tmp_path: Path) -> None:
-    times = [("a", "x", 1), ("a", "y[1]", 2), ("b", "x", 0.01), ("b", "y", 0.02)]
-    cases = "".join(
-        f'<testcase classname="{module}" name="{name}"><properties>'
-        f'<property name="processor_s" value="{seconds}"/></properties></testcase>'
-        for module, name, seconds in times
-    )
-    (tmp_path / "report.xml").write_text(f"<testsuite>{cases}</testsuite>")
-    assert slow_tests(tmp_path / "report.xml") == {"a": {"y"}, "b": set()}
+def test_a_file_that_imports_a_package_of_the_second_tier_is_marked() -> None:
+    """Such a file would pass for its author, who has all packages, and fail in a fresh clone."""
+    groups = tomllib.loads((ROOT / "pyproject.toml").read_text())["dependency-groups"]
+    listed = (each for group in groups.values() for each in group if isinstance(each, str))
+    installed = re.findall(r"^[\w-]+", (ROOT / "requirements/test.lock").read_text(), re.M)
+    others = {re.split(r"[^\w-]", each)[0] for each in listed} - set(installed)
+    assert "playwright" in others
+    imports = re.compile(rf"\n(from|import) ({'|'.join(others).replace('-', '_')})\b")
+    unmarked = [
+        file
+        for file in TESTS.rglob("test_*.py")
+        if imports.search(file.read_text("utf-8")) and not is_file_of_rest(file)
+    ]
+    assert not unmarked, "add to these files: pytestmark = pytest.mark.external"

@@ -92,6 +92,7 @@ def crashes_of(
 # Every single crash.
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("participants", [1, 2, 4])
 def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
     participants: int,
@@ -109,6 +110,7 @@ def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
             assert how in ("commits", "aborts"), crash
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("participants", [1, 2, 3])
 def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
     participants: int,
@@ -122,6 +124,7 @@ def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
         assert blocked == (crash.at.node == "tm" and all_voted and not told), crash
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [THREE, PAXOS])
 @pytest.mark.parametrize("participants", [1, 2, 3, 5])
 def test_3pc_and_paxos_commit_block_nowhere(protocol: str, participants: int) -> None:

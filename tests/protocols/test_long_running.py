@@ -93,6 +93,7 @@ def test_each_runs_on_real_processes_through_a_kill_and_a_restart_of_all() -> No
     assert [row["protocol"] for row in json.loads(printed)["rows"]] == list(SUBJECTS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FED)
 def test_equal_payloads_under_random_faults(name: str) -> None:
     settings = {"messages": 3} if name == "abcast_by_consensus" else {}

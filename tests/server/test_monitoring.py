@@ -26,6 +26,7 @@ WRITES = 'quorate_server_requests_total{type="write"}'
 READS = 'quorate_server_requests_total{type="read"}'
 
 
+@pytest.mark.slow
 def test_metrics_follow_what_clients_do_and_reveal_none_of_it(tmp_path: Path) -> None:
     async def body() -> None:
         async with (

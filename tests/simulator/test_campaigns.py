@@ -173,6 +173,7 @@ def _compute() -> None:
 LOCK = threading.Lock()  # created before the simulation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("blocks", [_compute, LOCK.acquire])
 def test_a_program_that_blocks_its_loop_is_found(
     blocks: Callable[[], object], monkeypatch: pytest.MonkeyPatch
@@ -207,6 +208,7 @@ def test_a_failure_is_reported_in_time_although_not_all_faults_were_tried(
     assert len(runs) == 1
 
 
+@pytest.mark.slow
 def test_leaving_out_a_fault_does_not_change_the_others() -> None:
     every = run_seed(patient, 1)
     some = run_seed(patient, 1, frozenset({1}))
@@ -301,6 +303,7 @@ def test_faults_of_an_unknown_kind_are_rejected_with_a_list_of_all_kinds() -> No
         simulate(scenario, seeds=1)
 
 
+@pytest.mark.slow
 def test_faults_of_an_unknown_host_are_rejected() -> None:
     async def scenario(world: World) -> None:
         world.host("server").run(asyncio.sleep, 10)

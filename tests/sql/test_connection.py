@@ -13,6 +13,7 @@ import sqlalchemy
 from quorate.sql.connection import adapt
 from quorate.sql.drivers import Dialect
 from support.servers.drivers import ASYNCHRONOUS, DRIVERS
+from support.servers.marks import driver_cases
 from support.servers.server import Database
 
 DIALECTS = {
@@ -24,7 +25,7 @@ DIALECTS = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_statements_take_parameters_and_return_rows(
     name: str, request: pytest.FixtureRequest
 ) -> None:

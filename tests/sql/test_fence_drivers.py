@@ -17,6 +17,7 @@ from quorate.sql.connection import adapt, resolve
 from quorate.testing import shard_run, singleton_run
 from support.client.helpers import Held
 from support.servers.drivers import ASYNCHRONOUS, DRIVERS
+from support.servers.marks import database_cases, driver_cases
 from support.servers.server import Database
 from support.waiting import HANG_S
 
@@ -37,7 +38,7 @@ async def posted(connection: Any) -> list[int]:
     return sorted(token for (token,) in await adapt(connection).fetch("SELECT token FROM ledger"))
 
 
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_a_former_holder_is_rejected_and_writes_nothing(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -52,7 +53,7 @@ def test_a_former_holder_is_rejected_and_writes_nothing(
     assert run(posted) == [5, 7, 7]
 
 
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_the_shards_of_a_former_number_are_rejected(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -73,7 +74,7 @@ def test_the_shards_of_a_former_number_are_rejected(
             run(partial(write, lock))
 
 
-@pytest.mark.parametrize("name", [name for name in DRIVERS if name in ("psycopg", "pymysql")])
+@pytest.mark.parametrize("name", driver_cases(["psycopg", "pymysql"]))
 def test_shards_do_not_wait_for_each_other_but_a_new_number_waits_for_them(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -103,7 +104,7 @@ def test_shards_do_not_wait_for_each_other_but_a_new_number_waits_for_them(
         assert all(writer.result() for writer in writers)
 
 
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_another_store_is_rejected_until_the_fence_is_moved(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -127,7 +128,7 @@ def test_another_store_is_rejected_until_the_fence_is_moved(
     assert run(posted) == [2, 2, 4, 5, 6, 7]
 
 
-@pytest.mark.parametrize("name", ASYNCHRONOUS)
+@pytest.mark.parametrize("name", driver_cases(ASYNCHRONOUS))
 def test_a_task_that_forgets_await_commits_nothing(
     name: str, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -143,7 +144,7 @@ def test_a_task_that_forgets_await_commits_nothing(
     assert run(posted) == []
 
 
-@pytest.mark.parametrize("name", ["psycopg", "pymysql", "pymysql-mysql"])
+@pytest.mark.parametrize("name", driver_cases(["psycopg", "pymysql", "pymysql-mysql"]))
 def test_different_locks_never_wait_for_each_other(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -164,7 +165,7 @@ def test_different_locks_never_wait_for_each_other(
     assert len(run(posted)) == 10 * WORKERS
 
 
-@pytest.mark.parametrize("name", ["sqlite3", "psycopg", "pymysql", "pymysql-mysql"])
+@pytest.mark.parametrize("name", driver_cases(["sqlite3", "psycopg", "pymysql", "pymysql-mysql"]))
 def test_workers_that_start_together_need_no_retry(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -188,7 +189,7 @@ def test_workers_that_start_together_need_no_retry(
     assert len(run(posted)) == 5 * WORKERS
 
 
-@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
 def test_an_old_snapshot_does_not_hide_a_later_holder(
     kind: str, request: pytest.FixtureRequest
 ) -> None:

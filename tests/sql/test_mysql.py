@@ -196,6 +196,7 @@ scenarios = pytest.mark.parametrize(
 )
 
 
+@pytest.mark.nightly
 @scenarios
 def test_the_transcript_is_that_of_a_real_server(
     scenario: Callable[[Connect], None], mysql: Database, golden: Callable[[str, str], None]
@@ -248,6 +249,7 @@ def test_no_table_is_created_in_an_old_server(create: Callable[[Any], None], ver
         create(connection)
 
 
+@pytest.mark.nightly
 def test_a_handler_may_take_longer_than_the_idle_timeout(mysql: Database) -> None:
     async def relay() -> None:
         async with RelayConnection.open(mysql.connect, is_async=False, idle_s=2) as connection:
@@ -259,6 +261,7 @@ def test_a_handler_may_take_longer_than_the_idle_timeout(mysql: Database) -> Non
     asyncio.run(relay())
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("is_async", "query"), [(False, ""), (False, "?ssl_disabled=true"), (True, "")]
 )

@@ -171,6 +171,7 @@ def test_an_asynchronous_engine_is_rejected_if_recovery_cannot_reuse_a_setting(
     assert "hunter2" not in str(raised.value)
 
 
+@pytest.mark.external
 def test_the_usual_asynchronous_engines_behind_a_pooler_are_accepted(postgres_server: Any) -> None:
     """These arguments tune the application's driver, and a listener may only count connections.
     PgBouncer would reject the `server_settings` if recovery passed them on as `options`."""
@@ -199,6 +200,7 @@ def test_the_usual_asynchronous_engines_behind_a_pooler_are_accepted(postgres_se
             assert query_as_recovery(engine, SESSION) == [(ROLE,)]
 
 
+@pytest.mark.external
 def test_the_usual_options_of_mysql_are_applied(mariadb: Database) -> None:
     """The password has only digits, and must stay a string."""
     command = quote("SET @shop = 7")

@@ -48,12 +48,14 @@ def test_recovery_and_a_relay_can_connect_while_the_pool_is_exhausted(tmp_path: 
     engine.dispose()
 
 
+@pytest.mark.external
 def test_the_url_of_a_store_is_a_source_and_keeps_its_timeout(postgres_server: Any) -> None:
     url = role_url(postgres_server.create_role_database()) + "?store=billing&connect_timeout=60"
     with connector(url)() as connection:
         assert connection.info.get_parameters()["connect_timeout"] == "60"
 
 
+@pytest.mark.external
 def test_coordinators_that_start_together_install_one_set_of_tables(postgres: Any) -> None:
     def install(database: Database) -> str:
         with closing(database):

@@ -24,6 +24,7 @@ from support.server.monitored import monitored_replica
 from support.simulator import World, simulate, start_service
 
 
+@pytest.mark.slow
 def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, ["n1"])) as client:
@@ -61,6 +62,7 @@ def test_a_value_that_is_no_record_is_ignored(value: bytes) -> None:
     ) == [status]
 
 
+@pytest.mark.slow
 def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> None:
     now = time.time()
     statuses = [

@@ -119,12 +119,11 @@ GATE_PACKAGES = (
 """What `make test-all` needs, and `make setup` installs."""
 MYSQL = Package(("mysqld",), None, "mysql-server=8.4")
 REDIS = Package(("redis-server",), None, "redis-server")
-PACKAGE_OF = {
-    name: package for package in (*GATE_PACKAGES, MYSQL, REDIS) for name in package.programs
-}
+EVERY_PACKAGE = (*GATE_PACKAGES, MYSQL, REDIS)
+PACKAGE_OF = {name: package for package in EVERY_PACKAGE for name in package.programs}
 
-allows_programs = True
-"""False in the quick tier of the tests, which must run on a machine without these programs."""
+allowed: tuple[Package, ...] = EVERY_PACKAGE
+"""What tests may ask for. `--tier` narrows this to what the tier's `make` target installs."""
 
 
 def is_strict() -> bool:
@@ -134,8 +133,9 @@ def is_strict() -> bool:
 
 def program(name: str) -> str:
     """The path of one of the programs in the table above. Raises `Missing`."""
-    assert allows_programs, f"`make test` must not need {name}; mark this test `external`"
     package = PACKAGE_OF[name]
+    mark = "external" if package in GATE_PACKAGES else "nightly"
+    assert package in allowed, f"this tier must not need {name}; add @pytest.mark.{mark}"
     if found := package.find(name):
         return found
     raise Missing(f"{package.name} is not installed\n{package.advice}")

@@ -80,6 +80,7 @@ class ProcessorTimes:
         share = f"{sum(above.values()):.0f} of {sum(self._seconds.values()):.0f} s"
         hint = "; -v lists them all" if len(shown) < len(above) else ""
         terminalreporter.line(f"These tests used {share}{hint}.")
+        terminalreporter.line("To keep a test out of `make test`, add @pytest.mark.slow.")
 
 
 def seconds_of_tree(pid: int) -> float:

@@ -46,6 +46,7 @@ def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
     assert 0.25 < min(pauses[-30:]) < 0.4 < 0.6 < max(pauses) < 0.76
 
 
+@pytest.mark.slow
 def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
     async def ask_while_all_are_paused(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=60) as client:
@@ -118,6 +119,7 @@ async def relayed_to_leader(world: World, client: AsyncClient) -> str:
     return leader
 
 
+@pytest.mark.slow
 def test_a_crowd_of_idle_connections_does_not_affect_others(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

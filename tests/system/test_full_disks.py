@@ -86,6 +86,7 @@ def test_disks_that_other_programs_fill_stop_only_growth(which: str) -> None:
     beside_replicas(use, seeds=1)
 
 
+@pytest.mark.slow
 def test_space_can_be_freed_when_the_disks_of_the_followers_are_full() -> None:
     """They accept no more large values, but the leader, which has space, has proposed one."""
 
@@ -108,6 +109,7 @@ def test_space_can_be_freed_when_the_disks_of_the_followers_are_full() -> None:
     beside_replicas(use, seeds=1)
 
 
+@pytest.mark.slow
 def test_a_large_write_does_not_end_followers_whose_disks_have_just_filled_up() -> None:
     """They have accepted only small writes, and do not know yet that their disks are full."""
     longest = bytes(VALUE_BYTES_MAX)

@@ -16,8 +16,6 @@ from quorate.store.transports.kinds import find_target
 from support.system.failover import wait_for_settled_leader
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 WITH_SLOW_DISK = """
 import os, runpy, sys, time
 from quorate.runtime.wal import Wal
@@ -32,7 +30,7 @@ runpy.run_module("quorate", run_name="__main__")
 """A replica whose fsyncs take 110 ms more once there is a file NODE.toml.slow."""
 
 
-@pytest.mark.essential
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_stopped_leader_hands_over_and_a_killed_one_is_missed_at_once(tmp_path: Path) -> None:
     """The logs show how each leader was replaced, so the speed of the machine does not matter.
     A client holds a lock throughout, and each of its writes takes exactly one revision."""
@@ -63,6 +61,7 @@ def test_a_stopped_leader_hands_over_and_a_killed_one_is_missed_at_once(tmp_path
         lock.check()
 
 
+@pytest.mark.slow
 def test_a_leader_with_a_slow_disk_is_replaced_and_named(tmp_path: Path) -> None:
     """110 ms are too short for an election, so normally the leader itself hands over."""
     files = prepare(tmp_path, 3, 0, None, signed=False)

@@ -71,6 +71,7 @@ def judge(history: tuple[RecordedOperation, ...]) -> None:
     assert outcome.verdict == "holds", report(outcome)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_the_first_primary_is_a_traitor(tmp_path: Path, name: str) -> None:
     async def body() -> tuple[RecordedOperation, ...]:
@@ -95,8 +96,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     assert "equivocator" in (tmp_path / "n4.log").read_text()
 
 
-@pytest.mark.slow
-@pytest.mark.essential
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_cluster_goes_on_without_its_primary(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster:
         primary = cluster.leader()

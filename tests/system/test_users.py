@@ -59,6 +59,7 @@ async def follow(client: AsyncClient, revisions: list[int]) -> None:
         revisions.append(change.revision)  # noqa: PERF401 (the caller reads it meanwhile)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_rejections_come_at_once_and_leave_the_client_usable(world: World) -> None:
     async with start_secured(world) as root:
@@ -87,6 +88,7 @@ async def test_a_fence_needs_only_the_permission_for_its_lock(world: World) -> N
             assert [await bank.call(Bank.deposit, "ada", amount) for amount in (5, 0)] == [5, 5]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> None:
     async with start_secured(world) as root:
@@ -111,6 +113,7 @@ async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> N
                     await shop.put(key, "forged", lease=lease)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world: World) -> None:
     async with start_secured(world) as root:
@@ -143,6 +146,7 @@ async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world:
                 await asyncio.wait_for(running, 10)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_expired_token_loses_its_idle_watch_and_its_lock(world: World) -> None:
     async with start_secured(world) as root:
@@ -158,6 +162,7 @@ async def test_an_expired_token_loses_its_idle_watch_and_its_lock(world: World) 
             assert not lock.held
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_relayed_connection_is_checked_and_ended(
     world: World, audit_events: AuditEvents

@@ -148,6 +148,7 @@ def test_a_port_that_is_taken_is_named(url: str, endpoints: str) -> None:
         DashboardServer(endpoints, port=port)
 
 
+@pytest.mark.slow
 @on_site
 async def test_the_state_of_an_object_is_bounded_and_sent_only_on_request(site: Site) -> None:
     async def state(**query: str) -> Any:

@@ -21,6 +21,7 @@ from quorate.sql.outbox.schema import now_ms
 from quorate.sql.outbox.table import NEVER, Claim, MessageTable
 from support.cli.runner import Quorate
 from support.servers.drivers import DRIVERS
+from support.servers.marks import driver_cases
 from support.sql.outbox.faulty_relay import connect
 
 HOSTILE = "a\x1b[2J\x9b\x7f\N{RIGHT-TO-LEFT OVERRIDE}\rb"
@@ -52,7 +53,7 @@ def listed(quorate: Quorate, *options: str) -> list[dict[str, Any]]:
     return json.loads(quorate("outbox", "list", "mail", "--json", *options)[1])
 
 
-@pytest.mark.parametrize("ids", ["sqlite3", "psycopg", "pymysql"], indirect=True)
+@pytest.mark.parametrize("ids", driver_cases(["sqlite3", "psycopg", "pymysql"]), indirect=True)
 def test_messages_are_listed_retried_and_discarded(quorate: Quorate, ids: dict[str, str]) -> None:
     states = ["dead", "waiting", "waiting", "scheduled", "repeating"]
     assert [(it["id"], it["state"]) for it in listed(quorate)] == list(

@@ -15,6 +15,7 @@ from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
 from support.cli.runner import Quorate
+from support.servers.marks import database_cases
 from support.servers.mysql import with_password
 from support.servers.server import Database, Server
 from support.waiting import wait_until
@@ -22,7 +23,7 @@ from support.waiting import wait_until
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture(params=["mariadb", "mysql"])
+@pytest.fixture(params=database_cases(["mariadb", "mysql"]))
 def site(
     request: pytest.FixtureRequest, postgres_server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Site]:
@@ -90,7 +91,7 @@ def test_without_databases_the_reports_of_recovery_are_listed(
     assert quorate("tx", "resolve", "q1.1.1.1")[0] == BAD_ARGUMENTS
 
 
-@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
 def test_doctor_names_what_to_change(
     quorate: Quorate, kind: str, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -105,6 +106,7 @@ def test_doctor_names_what_to_change(
     assert quorate("doctor", "env:NO_SUCH_VARIABLE")[0] == BAD_ARGUMENTS
 
 
+@pytest.mark.nightly
 def test_commands_name_the_privilege_that_mysql_requires(
     quorate: Quorate, mysql: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -103,6 +103,7 @@ def test_a_protocol_that_sorts_its_sets_causes_no_warning(tmp_path: Path) -> Non
     assert (code, err) == (1, "")
 
 
+@pytest.mark.slow
 def test_a_protocol_that_uses_its_own_random_numbers_is_rejected(tmp_path: Path) -> None:
     peers = "random.sample(NAMES, 5)"
     code, _, err = ran(tmp_path / "gossip.py", peers, "random", "simulate", "gossip.py")

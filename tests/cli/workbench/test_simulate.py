@@ -14,6 +14,7 @@ from quorate.workbench.sim import parallel
 from support.cli.runner import Quorate, offered_command
 
 
+@pytest.mark.slow
 def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
     quorate: Quorate,
 ) -> None:
@@ -28,6 +29,7 @@ def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
     assert results[0]["seeds"] == 12
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("jobs", [1, 2])
 def test_the_first_violation_ends_the_command(quorate: Quorate, jobs: int) -> None:
     broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "drop=1.0", "--no-shrink")
@@ -48,6 +50,7 @@ def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quor
     assert "2 seeds" in out
 
 
+@pytest.mark.slow
 def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
     quorate: Quorate, tmp_path: Path
 ) -> None:
@@ -73,6 +76,7 @@ def test_it_is_reported_that_no_trace_is_written(
     assert str(path) in "".join(err.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [("--seed", 13, "--shrink"), ("--seeds", 20)])
 def test_the_trace_of_a_failing_seed_is_short(
     quorate: Quorate, tmp_path: Path, seeds: tuple[object, ...]
@@ -133,6 +137,7 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     assert "Only the model checker finds: paxos" in out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -174,6 +179,7 @@ def test_a_run_of_one_seed_can_be_printed_as_json(quorate: Quorate) -> None:
     assert data["command"] == "quorate simulate paxos --seed 7"
 
 
+@pytest.mark.slow
 def test_waves_find_a_deep_bug_and_are_part_of_the_command_that_repeats_it(
     quorate: Quorate,
 ) -> None:

@@ -67,6 +67,7 @@ def test_walks_without_a_violation_say_what_they_cover(quorate: Quorate, jug: st
     assert "does not prove" in " ".join(quorate("simulate", jug)[1].split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_each_mutant_must_break_its_own_property(quorate: Quorate, jug: str, command: str) -> None:
     code, out, _ = quorate(command, jug, "--mutants", "--json")

@@ -49,8 +49,7 @@ def interrupt() -> None:
     signal.raise_signal(signal.SIGINT)
 
 
-@pytest.mark.slow
-@pytest.mark.essential
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.parametrize("fails", [False, True], ids=["returns", "raises"])
 def test_a_lock_is_released_wherever_it_is_interrupted(client: quorate.Client, fails: bool) -> None:
     def use() -> None:

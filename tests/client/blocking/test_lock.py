@@ -75,6 +75,7 @@ def test_locks_can_be_acquired_and_released_and_know_each_threads_place(
         assert client.locks() == []
 
 
+@pytest.mark.slow
 def test_a_block_may_end_in_another_thread_than_it_began_in(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -89,6 +90,7 @@ def test_a_block_may_end_in_another_thread_than_it_began_in(
         assert client.locks() == []
 
 
+@pytest.mark.slow
 def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
     client: Client,
 ) -> None:

@@ -88,8 +88,7 @@ def test_the_setting_overrides_the_environment_of_commands(
     assert (os.environ["QUORATE"], os.environ.get("QUORATE_NAMESPACE")) == expected
 
 
-@pytest.mark.slow
-@pytest.mark.essential
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_command_uses_the_store_and_the_namespace_of_the_project(tmp_path: Path) -> None:
     write_project(tmp_path, 'QUORATE["NAMESPACE"] = "staging"', urls="raise RuntimeError")
     manage(tmp_path, "quorate", "put", "colour", "green", "--timeout", "60")
@@ -135,6 +134,7 @@ print(tx.outcome.value)
 """
 
 
+@pytest.mark.nightly
 def test_the_migration_creates_all_tables_in_mysql(tmp_path: Path, mysql: Database) -> None:
     program = ON_MYSQL.format(port=mysql.server.port, name=mysql.name)
     assert run_with_django(program, tmp_path) == ["True", "False", "True", "committed"]
@@ -270,6 +270,7 @@ print(client, os.environ["QUORATE"])
 """
 
 
+@pytest.mark.slow
 def test_the_default_store_is_in_base_dir_whatever_the_working_directory(tmp_path: Path) -> None:
     environment = {name: value for name, value in os.environ.items() if name != "QUORATE"}
     command = [sys.executable, "-c", IN_BASE_DIR, tmp_path / "shop"]
@@ -277,6 +278,7 @@ def test_the_default_store_is_in_base_dir_whatever_the_working_directory(tmp_pat
     assert printed.count(str(tmp_path / "shop" / ".quorate")) == 2
 
 
+@pytest.mark.slow
 def test_quorate_worker_names_the_command_for_django(tmp_path: Path) -> None:
     (tmp_path / "jobs.py").write_text("from django.contrib.auth.models import User")
     command = [sys.executable, "-m", "quorate", "worker", "jobs:client"]

@@ -209,15 +209,14 @@ client.start()
 call_command("runserver", "{port}", "--noreload")
 """
 
-pytestmark = pytest.mark.slow
 
-
-@pytest.mark.essential
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
     assert "Ran 12 tests" in manage(tmp_path, "test")
 
 
+@pytest.mark.external
 def test_an_operator_runs_pauses_and_resumes_jobs(
     browser: Browser, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:

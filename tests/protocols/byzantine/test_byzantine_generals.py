@@ -189,6 +189,7 @@ def reference(generals: int, faults: int, silence: bool) -> tuple[int, int, int]
     return total, one, two
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("generals", "faults", "silence", "counts"),
     [
@@ -212,6 +213,7 @@ def test_five_generals_with_every_behaviour_of_every_single_traitor() -> None:
     assert tally(5, 1, False) == reference(5, 1, False) == (80, 0, 0)
 
 
+@pytest.mark.slow
 def test_four_generals_are_searched_to_the_end() -> None:
     small = check(build_world("byzantine_generals", "small"))
     assert {verdict.verdict for verdict in small.verdicts} == {"holds"}

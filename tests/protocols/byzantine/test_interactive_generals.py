@@ -98,6 +98,7 @@ def test_too_many_messages_are_rejected() -> None:
         build_world("interactive_generals", "main", {"nodes": 7, "faults": 3})
 
 
+@pytest.mark.slow
 def test_seeds_show_that_too_few_nodes_are_unsafe() -> None:
     task = Task(protocol="interactive_generals", settings={"nodes": 3, "traitors": "n3"})
     broken = {run.violated for run in campaign(task, first=0, count=60).failures}

@@ -215,6 +215,7 @@ def test_an_outcome_decided_for_all_is_repeated_after_a_crash() -> None:
     assert Send("rm3", Abort()) in effects
 
 
+@pytest.mark.slow
 @pytest.mark.nightly("size2-283532-2814320-29")
 @pytest.mark.parametrize(
     ("size", "distinct", "transitions", "depth"),

@@ -171,6 +171,7 @@ def test_three_nodes_agree_in_two_rounds_whenever_one_of_them_fails() -> None:
     pin("as it was", result, distinct=3_382, transitions=12_229, depth=16)
 
 
+@pytest.mark.slow
 def test_failure_notices_may_overtake_messages() -> None:
     assert fared("small", network=Network.MULTISET) == {"holds"}
 
@@ -181,6 +182,7 @@ def test_one_round_does_not_tolerate_a_failure() -> None:
     assert result.violation.name == "agreement"
 
 
+@pytest.mark.slow
 def test_patient_nodes_agree_despite_crashes_and_losses() -> None:
     assert fared("patient") == {"holds"}
 
@@ -205,6 +207,7 @@ def voting(waits: int) -> dict[str, FlpResult]:
     }
 
 
+@pytest.mark.slow
 def test_waiting_for_two_of_three_votes_is_bivalent_and_may_disagree() -> None:
     found = voting(2)
     assert {votes for votes, one in found.items() if one.bivalent} == {"011", "101", "110"}

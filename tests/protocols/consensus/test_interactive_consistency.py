@@ -112,6 +112,7 @@ def test_the_construction_on_top_solves_consensus() -> None:
     pin("as it was", result, distinct=20_772, transitions=79_903, depth=20)
 
 
+@pytest.mark.slow
 def test_a_world_without_crashes_is_small() -> None:
     result = check(build_world("interactive_consistency", "consensus", {"faults": 0}), crashes=0)
     assert set(fared(result).values()) == {"holds"}

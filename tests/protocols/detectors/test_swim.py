@@ -236,6 +236,7 @@ def test_it_holds_with_more_nodes_and_in_random_order() -> None:
         assert (result.failures, result.bounded) == ((), 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("nodes", "expected"), [(4, 1.421), (8, 1.515), (16, 1.551)], ids="{}".format
 )

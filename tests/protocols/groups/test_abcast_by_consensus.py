@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -121,6 +123,7 @@ def test_delivered_messages_survive_a_crash() -> None:
     assert outputs(effects) == [Delivered(1, 1, "a", "n1"), Multicast("b", 2)]
 
 
+@pytest.mark.slow
 def test_all_deliver_the_same_in_every_schedule() -> None:
     """If no rounds are left after a crash, a request need not be delivered."""
     for settings, verdicts, counts in (

@@ -34,6 +34,7 @@ def test_a_joining_node_decides_the_first_delivered_value() -> None:
     assert effects == (Emit(Decided("c")),)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),
     [

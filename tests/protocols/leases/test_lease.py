@@ -229,6 +229,7 @@ def fares(world: World, judged: Property) -> str:
     return verdict.verdict
 
 
+@pytest.mark.slow
 def test_at_most_one_client_holds_the_lease_within_the_drift_limit() -> None:
     result = check(lease.small())
     assert result.exit_code == 0
@@ -236,6 +237,7 @@ def test_at_most_one_client_holds_the_lease_within_the_drift_limit() -> None:
     pin("lease, two clients", result, distinct=93_000, transitions=369_388, depth=21)
 
 
+@pytest.mark.slow
 def test_clocks_beyond_the_drift_limit_lead_to_two_holders() -> None:
     assert fares(lease.small(drift_ppm=245_000), exclusion) == "violated"
 

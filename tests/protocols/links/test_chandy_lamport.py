@@ -211,6 +211,7 @@ def test_a_node_outputs_its_opening_balance() -> None:
 # Every schedule.
 
 
+@pytest.mark.slow
 def test_every_snapshot_of_two_nodes_is_consistent() -> None:
     for settings, counts in (
         ({}, {"distinct": 462, "transitions": 3_067, "depth": 10}),

@@ -31,6 +31,7 @@ def emitted(event: Event) -> Happened:
     return output
 
 
+@pytest.mark.slow
 def test_clocks_advance_at_each_step_of_a_node() -> None:
     for timer in ("act", "send"):
         assert emitted(Timeout(timer)) == Happened(4, 8, (2, 4, 0))

@@ -292,6 +292,7 @@ def test_a_latecomer_may_begin_at_any_time() -> None:
 # Quorums of two sizes: only quorums of different phases must intersect.
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("phase1", "phase2", "verdict", "states"),
     [(3, 1, "holds", 24_354), (2, 1, "violated", None)],
@@ -327,6 +328,7 @@ def _who_knows_agrees(state: GlobalState) -> bool:
     return len(known) <= 1
 
 
+@pytest.mark.slow
 def test_acting_too_early_breaks_uniformity() -> None:
     knowing = always("who knows agrees", _who_knows_agrees, reads_actors=True)
     mutant = build_world("paxos", mutant="decides_before_majority_accepts")

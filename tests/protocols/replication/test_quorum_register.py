@@ -106,6 +106,7 @@ def test_disjoint_quorums_are_rejected() -> None:
         build_world("quorum_register", settings={"reading": 1, "writing": 2})
 
 
+@pytest.mark.slow
 def test_it_is_atomic_in_every_schedule_of_two_replicas() -> None:
     settings = {"replicas": 2, "reads": 2}
     result = check(build_world("quorum_register", "small", settings))

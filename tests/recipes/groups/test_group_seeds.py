@@ -5,17 +5,16 @@ import pytest
 from campaigns.groups.seeded import STORES, scenario, seed_that_catches
 from support.simulator import run_seed
 
-pytestmark = pytest.mark.slow
 
-
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.parametrize("store", sorted(set(STORES)))
-@pytest.mark.essential
 def test_a_group_keeps_its_promises_under_faults(store: str) -> None:
     run = run_seed(scenario, STORES.index(store))
     assert run.error is None
     assert run.result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "promise", ["fifo order", "view agreement", "a member that misses an event is told"]
 )

@@ -122,6 +122,7 @@ async def test_a_function_that_raises_is_restarted_after_growing_pauses(world: W
     assert all(2**n / 2 <= pause < 2**n + 0.5 for n, pause in enumerate(pauses))
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_once(
     world: World,
@@ -139,6 +140,7 @@ async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_on
     assert 2 < len(starts) < 8
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backoff(
     world: World,
@@ -159,6 +161,7 @@ async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backof
     assert [problem.reason for problem in problems] == [HealthReason.LOCK_LOST]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: World) -> None:
     """The error is the same as for a cancelled task, but the worker was not cancelled."""
@@ -176,6 +179,7 @@ async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: Wor
     assert len(starts) > 1
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_is_restarted_after_a_timeout_in_a_library(world: World) -> None:
     start_replicas(world)
@@ -221,6 +225,7 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
     assert len(set(starts)) == 2
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_blocks_for_three_times_its_ttl_keeps_its_lock(world: World) -> None:
     start_replicas(world)

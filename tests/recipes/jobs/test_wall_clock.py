@@ -87,6 +87,7 @@ def test_clocks_that_agreed_are_compared_again_after_an_hour() -> None:
     assert counts == [1, 1, 2]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_whose_clocks_stood_still_does_not_rewind_the_job(world: World) -> None:
     office = Office(world)

@@ -140,6 +140,7 @@ def claim_lease(name: str) -> Any:
     return lease
 
 
+@pytest.mark.slow
 @on_a_loop
 async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
     leases, calls = {}, []
@@ -153,6 +154,7 @@ async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
     assert all(own_leases(name, blocks_thread=False) == [it] for name, it in leases.items())
 
 
+@pytest.mark.slow
 def test_the_claims_of_released_locks_do_not_accumulate() -> None:
     def scenario() -> int:
         tracemalloc.start()

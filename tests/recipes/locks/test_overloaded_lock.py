@@ -49,6 +49,12 @@ async def test_an_overloaded_lock_still_has_one_holder_after_another(world: Worl
         assert token < next_token
 
 
+@pytest.mark.slow(
+    "none-True-postgres",
+    "a holder stays-False-postgres",
+    "broken lock-False-postgres",
+    "pause-False-postgres",
+)
 @pytest.mark.parametrize("store", ["one replica", "postgres", "pbft", ETCD_API])
 @pytest.mark.parametrize(
     ("mishap", "acquires"),

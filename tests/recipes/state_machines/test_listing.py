@@ -19,6 +19,7 @@ async def names_with_keys(site: Site) -> list[str]:
     return [listed.log.name async for listed in listed_objects(site.log.core)]
 
 
+@pytest.mark.slow
 @on_site
 async def test_objects_and_machines_are_listed_by_the_beginning_of_their_names(site: Site) -> None:
     client, names = site.client, ["hall", "rooms/1", "rooms/1/a", "rooms/10", "rooms/é"]

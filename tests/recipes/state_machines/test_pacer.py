@@ -94,6 +94,7 @@ def on_each_store(work: Callable[[Pair, AsyncClient, Any], Awaitable[None]]) -> 
     return test
 
 
+@pytest.mark.slow("postgres")
 @on_each_store
 async def test_an_idle_copy_is_woken_rarely_and_lags_by_at_most_the_interval(
     pair: Pair, client: AsyncClient, bank: Any
@@ -109,6 +110,7 @@ async def test_an_idle_copy_is_woken_rarely_and_lags_by_at_most_the_interval(
         assert woken.call_count <= 80 / 5
 
 
+@pytest.mark.slow("postgres")
 @on_each_store
 async def test_no_waiter_waits_for_a_refresh(pair: Pair, client: AsyncClient, bank: Any) -> None:
     await pair.make_lag(bank)
@@ -133,6 +135,7 @@ async def test_no_waiter_waits_for_a_refresh(pair: Pair, client: AsyncClient, ba
     await pair.make_lag(bank)
 
 
+@pytest.mark.slow("postgres")
 @on_each_store
 async def test_an_object_that_has_become_quiet_gets_each_change_at_once(
     pair: Pair, client: AsyncClient, bank: Any
@@ -148,6 +151,7 @@ async def test_an_object_that_has_become_quiet_gets_each_change_at_once(
     requests.assert_not_called()
 
 
+@pytest.mark.slow("postgres")
 @on_each_store
 async def test_a_watch_is_paced_again_on_a_new_connection(
     pair: Pair, client: AsyncClient, bank: Any

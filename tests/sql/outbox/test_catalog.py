@@ -18,11 +18,12 @@ from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.sql import Outbox, create_outbox
 from quorate.sql.outbox.catalog import NAMESPACE_SUFFIX, namespace_id
 from support.servers.drivers import DRIVERS
+from support.servers.marks import driver_cases
 from support.sql.outbox.faulty_relay import connect, execute
 from support.waiting import HANG_S
 
 
-@pytest.mark.parametrize("driver", ["sqlite3", "psycopg", "pymysql"])
+@pytest.mark.parametrize("driver", driver_cases(["sqlite3", "psycopg", "pymysql"]))
 def test_an_outbox_is_reported_unless_some_namespace_relays_it(driver: str, request: Any) -> None:
     url = DRIVERS[driver].new_database(request)
     assert examine_outboxes(url, [], "") == []

@@ -16,6 +16,7 @@ from quorate.sql.drivers import Dialect
 from quorate.sql.outbox import table
 from quorate.sql.outbox.schema import KEY_INDEX, MESSAGES, has_key_index, now_ms
 from quorate.sql.outbox.table import NEVER, Claim, MessageTable
+from support.servers.marks import database_cases
 from support.servers.server import Database
 from support.sql.outbox.shop import OUTBOX, add_failed_messages
 
@@ -48,7 +49,7 @@ def due(sql: SqlConnection, limit: int) -> list[Any]:
 
 
 @pytest.mark.parametrize("has_index", [True, False])
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", database_cases(KINDS))
 def test_no_message_overtakes_one_of_its_key(
     kind: str, has_index: bool, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -100,7 +101,7 @@ def work_of_a_batch(connection: Any) -> int:
 
 
 @pytest.mark.parametrize("retry_at", [LATER, 1], ids=["awaiting their retry", "all due again"])
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", database_cases(KINDS))
 def test_a_batch_costs_the_same_beside_ten_times_as_many_failed_messages(
     kind: str, retry_at: int, request: pytest.FixtureRequest
 ) -> None:
@@ -120,7 +121,7 @@ def test_a_batch_costs_the_same_beside_ten_times_as_many_failed_messages(
     assert 0 < costs[1] <= 1.5 * costs[0]
 
 
-@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
 def test_mysql_skips_the_backlog_of_a_blocked_key_without_reading_its_rows(
     kind: str, request: pytest.FixtureRequest
 ) -> None:
@@ -143,6 +144,7 @@ def test_mysql_skips_the_backlog_of_a_blocked_key_without_reading_its_rows(
     assert "Using index" in extra.split("; ")
 
 
+@pytest.mark.external
 def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(
     postgres: Database, request: pytest.FixtureRequest
 ) -> None:
@@ -156,6 +158,7 @@ def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(
     assert plan.count("hashed SubPlan") == 2
 
 
+@pytest.mark.external
 def test_an_existing_table_gets_the_index_unless_a_sender_would_have_to_wait(
     postgres: Database, request: pytest.FixtureRequest
 ) -> None:

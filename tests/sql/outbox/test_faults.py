@@ -198,7 +198,7 @@ def finish(relay: subprocess.Popen[bytes] | None) -> None:
         pytest.param("pymysql", [SHORT[0], IN_TRANSACTION], id="mariadb"),
         pytest.param("psycopg", 4 * ALL, id="postgres-long", marks=pytest.mark.nightly),
         pytest.param("pymysql", 4 * ALL, id="mariadb-long", marks=pytest.mark.nightly),
-        pytest.param("pymysql-mysql", 4 * ALL, id="mysql-long"),
+        pytest.param("pymysql-mysql", 4 * ALL, id="mysql-long", marks=pytest.mark.nightly),
         # In SQLite, a process that is paused in a transaction stops all writers.
         pytest.param(
             "sqlite3",

@@ -32,6 +32,7 @@ from quorate.sql.connection import adapt, resolve
 from quorate.sql.outbox.outbox import relayed_aliases
 from quorate.sql.outbox.table import NEVER, Claim, MessageTable
 from support.servers.drivers import DRIVERS
+from support.servers.marks import MARKS, database_cases, driver_cases
 from support.servers.server import Database
 from support.sql.outbox.faulty_relay import connect, fetch
 from support.sql.outbox.promises import MUTANTS, Promise, broken_promises
@@ -54,7 +55,7 @@ async def prepare(connection: Any) -> None:
     await resolve(create_inbox(connection))
 
 
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_messages_and_inbox_ids_belong_to_the_transaction(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -134,7 +135,7 @@ def race_for_a_key(database: Database, kind: str) -> set[Promise]:
         return broken_promises(committed, due_ids(slow))
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 def test_concurrent_senders_of_a_key_are_ordered_by_their_commits(
     kind: str, request: pytest.FixtureRequest
 ) -> None:
@@ -144,7 +145,7 @@ def test_concurrent_senders_of_a_key_are_ordered_by_their_commits(
         assert race_for_a_key(server.create_database(), kind) == {Promise.IN_ORDER}
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 @pytest.mark.parametrize(("end", "is_new"), [("commit", False), ("rollback", True)])
 def test_a_second_receiver_waits_for_the_outcome_of_the_first(
     kind: str, end: str, is_new: bool, request: pytest.FixtureRequest
@@ -160,7 +161,7 @@ def test_a_second_receiver_waits_for_the_outcome_of_the_first(
         assert second.result() is is_new
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 def test_a_slow_transaction_is_not_skipped_and_delays_no_other_key(
     kind: str, endpoints: str, request: pytest.FixtureRequest
 ) -> None:
@@ -181,6 +182,7 @@ def test_a_slow_transaction_is_not_skipped_and_delays_no_other_key(
         assert received.get(timeout=HANG_S).id == late
 
 
+@pytest.mark.external
 def test_a_thread_that_hangs_is_called_once_despite_a_lost_connection(
     endpoints: str, postgres: Database
 ) -> None:
@@ -262,8 +264,13 @@ SOURCES: dict[str, tuple[str, bool, Callable[[str], Any]]] = {
 }
 
 
-@pytest.mark.external("autocommit")
-@pytest.mark.parametrize("name", SOURCES)
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(name, marks=MARKS[DRIVERS[driver].database])
+        for name, (driver, *_) in SOURCES.items()
+    ],
+)
 def test_a_relay_delivers_and_deletes_with_each_kind_of_database(
     name: str, endpoints: str, request: pytest.FixtureRequest
 ) -> None:

@@ -11,6 +11,7 @@ from unittest import mock
 import pytest
 
 from quorate.sql.outbox.relay_connection import RelayConnection
+from support.servers.marks import database_cases
 from support.servers.server import Database
 
 IDLE_TIMEOUT = {
@@ -20,7 +21,7 @@ IDLE_TIMEOUT = {
 }
 
 
-@pytest.mark.parametrize("kind", IDLE_TIMEOUT)
+@pytest.mark.parametrize("kind", database_cases(IDLE_TIMEOUT))
 @pytest.mark.parametrize("autocommit", [False, True])
 def test_the_idle_timeout_applies_only_to_the_transaction_that_has_set_it(
     kind: str, autocommit: bool, request: pytest.FixtureRequest
@@ -38,6 +39,7 @@ def test_the_idle_timeout_applies_only_to_the_transaction_that_has_set_it(
     asyncio.run(relay())
 
 
+@pytest.mark.external
 @pytest.mark.parametrize(("kind", "driver"), [("postgres", "psycopg"), ("mariadb", "pymysql")])
 def test_a_connection_is_closed_and_never_returns_to_a_pool(
     kind: str, driver: str, request: pytest.FixtureRequest
@@ -77,6 +79,7 @@ def test_a_transaction_has_begun_before_its_first_write_and_the_connection_is_cl
         raw.cursor()
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("autocommit", [False, True])
 def test_a_transaction_is_begun_once_and_committed_in_either_mode(
     postgres_server: Any, autocommit: bool
@@ -96,6 +99,7 @@ def test_a_transaction_is_begun_once_and_committed_in_either_mode(
     assert warnings == []
 
 
+@pytest.mark.external
 def test_a_driver_without_a_commit_method_is_sent_the_statement(postgres_server: Any) -> None:
     import asyncpg
 

@@ -24,6 +24,7 @@ from quorate.sql.outbox.table import MessageTable
 from quorate.sql.status import OutboxStatus
 from sql.outbox.test_outbox import AWKWARD, LOCK_WAITS
 from support.servers.drivers import DRIVERS
+from support.servers.marks import database_cases, driver_cases
 from support.simulator import World
 from support.sql.outbox.faulty_relay import connect, execute
 from support.sql.outbox.shop import OUTBOX, Shop, simulate
@@ -64,6 +65,7 @@ def enqueue(connection: Any) -> list[Any]:
     return [message.payload for message in due]
 
 
+@pytest.mark.slow
 def test_a_message_waits_for_its_time_and_delays_no_other() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         (inbox := Inbox()).relay(shop)
@@ -99,6 +101,7 @@ def test_the_age_of_the_backlog_counts_from_the_scheduled_time() -> None:
         assert sql.run(MessageTable(sql, OUTBOX.name).status()).oldest == 1500.001
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("catch_up", "missed"), [(1, [50]), (3, [30, 40, 50])])
 def test_the_latest_missed_times_are_delivered(catch_up: int, missed: list[int]) -> None:
     async def scenario(_: World, shop: Shop) -> None:
@@ -161,6 +164,7 @@ def test_a_cron_schedule_follows_its_time_zone_and_keeps_its_ids() -> None:
         assert database.execute("SELECT id FROM quorate_outbox").fetchall() == [(SATURDAYS_ID,)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_replaced", [False, True])
 def test_a_change_during_a_failing_delivery(is_replaced: bool) -> None:
     """The retry of a time survives a replacement, but not a cancellation."""
@@ -188,6 +192,7 @@ def test_a_change_during_a_failing_delivery(is_replaced: bool) -> None:
     simulate(scenario)
 
 
+@pytest.mark.slow
 def test_a_claimed_message_behind_a_slow_one_can_still_be_cancelled() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         calls = []
@@ -226,7 +231,7 @@ def test_a_schedule_that_the_relay_cannot_read_delays_no_other_message() -> None
             assert enqueue(database) == ["other", "repeats"]
 
 
-@pytest.mark.parametrize("name", DRIVERS)
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_scheduled_messages_belong_to_the_transaction(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -267,7 +272,7 @@ def test_scheduled_messages_belong_to_the_transaction(
     run(deliver)
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 def test_times_are_those_of_the_database(kind: str, request: pytest.FixtureRequest) -> None:
     now = time.time()
     with request.getfixturevalue(kind).connect() as connection:
@@ -282,7 +287,7 @@ def test_times_are_those_of_the_database(kind: str, request: pytest.FixtureReque
         assert now <= message.scheduled.timestamp() - DAY_S <= time.time() + 0.002
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 @pytest.mark.parametrize(("end", "then"), [("commit", ["b"]), ("rollback", ["a", "b"])])
 def test_an_uncommitted_cancellation_delays_only_its_key(
     kind: str, end: str, then: list[str], request: pytest.FixtureRequest
@@ -299,7 +304,7 @@ def test_an_uncommitted_cancellation_delays_only_its_key(
         assert enqueue(relay) == ["c", *then]
 
 
-@pytest.mark.parametrize("kind", LOCK_WAITS)
+@pytest.mark.parametrize("kind", database_cases(LOCK_WAITS))
 def test_a_replacement_that_commits_while_the_relay_reads_is_not_early(
     kind: str, request: pytest.FixtureRequest
 ) -> None:
@@ -320,7 +325,7 @@ def test_a_replacement_that_commits_while_the_relay_reads_is_not_early(
             assert enqueue(relay) == []
 
 
-@pytest.mark.parametrize("name", DATABASES)
+@pytest.mark.parametrize("name", driver_cases(DATABASES))
 def test_missing_tables_are_reported_with_the_remedy(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -363,6 +368,7 @@ def test_mistakes_are_explained() -> None:
                 OUTBOX.send(database, {}, **options)
 
 
+@pytest.mark.slow
 def test_the_work_of_a_delivery_does_not_grow_with_the_outbox() -> None:
     def steps(count: int) -> int:
         """Count the instructions of SQLite's virtual machine."""

@@ -19,6 +19,7 @@ from quorate.sql.outbox.batches import CHARACTERS_MAX, ROWS_MAX, RowBatches
 from quorate.sql.outbox.scheduled import ScheduledTable
 from quorate.sql.outbox.schema import KEY_INDEX
 from quorate.sql.outbox.table import Claim, MessageTable
+from support.servers.marks import database_cases
 from support.servers.server import Database
 from support.sql.outbox.shop import OUTBOX
 
@@ -52,7 +53,7 @@ def test_a_message_is_dropped_only_in_the_state_that_the_operator_expects(
         assert run_blocking(messages.drop(id, is_claimed=is_claimed))
 
 
-@pytest.mark.parametrize("kind", ["postgres", "mariadb", "mysql"])
+@pytest.mark.parametrize("kind", database_cases(["postgres", "mariadb", "mysql"]))
 @pytest.mark.parametrize("count", [2, 40])
 def test_a_batch_takes_few_statements_and_waits_for_no_sender(
     kind: str, count: int, request: pytest.FixtureRequest
@@ -110,6 +111,7 @@ def test_an_offline_migration_prints_the_tables_and_cannot_send(dialect: str) ->
     assert sum(KEY_INDEX in statement for statement in script) == 1
 
 
+@pytest.mark.external
 def test_a_payload_may_exceed_the_text_type_of_mariadb(mariadb: Database) -> None:
     with mariadb.connect() as connection:
         create_outbox(connection)

@@ -9,6 +9,7 @@ import pytest
 
 import quorate
 import quorate.sql
+from support.servers.marks import database_cases
 from support.servers.server import Database, Server
 from support.sql.two_phase.accounts import Accounts
 from support.waiting import HANG_S
@@ -20,7 +21,7 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[quorate.LocalClu
         yield cluster
 
 
-@pytest.fixture(scope="package", params=["mariadb", "mysql"])
+@pytest.fixture(scope="package", params=database_cases(["mariadb", "mysql"]))
 def databases(postgres_server: Server, request: pytest.FixtureRequest) -> tuple[Database, Database]:
     """The tests share them, because a new database costs more than most of these tests."""
     server = request.getfixturevalue(f"{request.param}_server")

@@ -10,6 +10,8 @@ import pytest
 from support.meta.source import ROOT
 from support.servers.server import Database
 
+pytestmark = pytest.mark.external
+
 EXAMPLE = ROOT / "examples" / "bank"
 
 

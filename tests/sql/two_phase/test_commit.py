@@ -121,6 +121,7 @@ def test_a_branch_has_the_transaction_settings_of_its_connection(
         assert settings == [level, *["on" if is_on else "off"] * 2]
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("databases", ["mariadb"], indirect=True)
 @pytest.mark.parametrize("statement", ["USE {}", "DO RELEASE_ALL_LOCKS()"])
 def test_a_session_of_mariadb_that_has_changed_votes_no(

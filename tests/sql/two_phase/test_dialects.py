@@ -60,6 +60,7 @@ def recovery_on(connection: Any) -> TwoPhaseDialect:
     return recovery
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("databases", ["mariadb"], indirect=True)
 @pytest.mark.parametrize("connect", ["postgres", "mariadb"], indirect=True)
 def test_each_way_to_end_a_branch_has_its_effect_and_frees_the_connection(connect: Connect) -> None:
@@ -87,6 +88,7 @@ def test_each_way_to_end_a_branch_has_its_effect_and_frees_the_connection(connec
             assert NAME not in recovery.prepared()
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("databases", ["mariadb"], indirect=True)
 @pytest.mark.parametrize("connect", ["mariadb"], indirect=True)
 def test_a_session_of_mariadb_that_has_changed_cannot_commit_in_one_phase(connect: Connect) -> None:
@@ -99,6 +101,7 @@ def test_a_session_of_mariadb_that_has_changed_cannot_commit_in_one_phase(connec
     branch.end_unprepared(NAME, commit=False)
 
 
+@pytest.mark.external
 def test_the_connection_for_recovery_commits_each_statement(
     postgres: Database, mariadb: Database
 ) -> None:
@@ -109,6 +112,7 @@ def test_the_connection_for_recovery_commits_each_statement(
             assert database.sql("SELECT count(*) FROM quorate_database") == [(1,)]
 
 
+@pytest.mark.external
 def test_a_branch_keeps_the_defaults_of_a_postgresql_session(postgres: Database) -> None:
     defaults = "-c default_transaction_read_only=on -c default_transaction_deferrable=on"
     with closing(postgres.connect(options=defaults)) as connection:

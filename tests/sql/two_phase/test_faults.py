@@ -21,7 +21,11 @@ from support.servers.mysql import MySQL
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture(scope="module", params=[MariaDB, MySQL], ids=["mariadb", "mysql"])
+@pytest.fixture(
+    scope="module",
+    params=[MariaDB, pytest.param(MySQL, marks=pytest.mark.nightly)],
+    ids=["mariadb", "mysql"],
+)
 def servers(request: pytest.FixtureRequest) -> Iterator[Servers]:
     with start_servers(request.param) as started:
         yield started

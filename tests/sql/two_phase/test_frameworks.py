@@ -24,6 +24,8 @@ from quorate.sql import Coordinator, DatabaseUnsuitable, Outcome
 from support.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from support.waiting import HANG_S
 
+pytestmark = pytest.mark.external
+
 
 class Base(DeclarativeBase):
     id: Mapped[int] = mapped_column(primary_key=True)

@@ -233,6 +233,7 @@ def test_a_participant_stays_prepared_while_the_outcome_is_unknown(create: Creat
     assert (coordinator.resolve(doubt.value.id), ledger.committed) == (Outcome.COMMITTED, [7])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_callers_are_told_the_truth_whichever_calls_fail(create: Create, seed: int) -> None:
     chance = random.Random(seed)
@@ -288,6 +289,7 @@ def test_a_directory_can_be_rolled_back_only_until_its_commit_has_begun(
     assert [path.name for path in tmp_path.glob(".quorate-files/*/*")] == []
 
 
+@pytest.mark.external
 def test_adoption_commits_a_participant_if_a_database_has_committed(
     create: Create, postgres: Database
 ) -> None:
@@ -351,6 +353,7 @@ def test_coroutines_commit_and_recover_without_a_database_library(
     assert one.committed == other.ledger.committed == [7]
 
 
+@pytest.mark.external
 def test_with_asyncio_a_participant_commits_just_before_a_database(
     create: Create, postgres: Database
 ) -> None:
@@ -412,6 +415,7 @@ def test_a_cancelled_commit_is_unknown_until_it_has_ended(create: Create) -> Non
     assert ledger.committed == [7]
 
 
+@pytest.mark.slow
 def test_an_operator_sees_and_resolves_a_participant_in_doubt(
     create: Create, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -432,6 +436,7 @@ def test_an_operator_sees_and_resolves_a_participant_in_doubt(
     assert (quorate("tx", "resolve", id, *option)[0], ledger.committed) == (0, [7])
 
 
+@pytest.mark.external
 def test_a_repeated_key_does_not_commit_a_participant_again(
     create: Create, postgres: Database
 ) -> None:
@@ -466,6 +471,7 @@ def test_another_process_finishes_an_upload_that_was_killed(
     assert trial.has_passed
 
 
+@pytest.mark.external
 @pytest.mark.usefixtures("client")
 def test_the_example_keeps_the_file_whose_row_was_accepted(
     postgres: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

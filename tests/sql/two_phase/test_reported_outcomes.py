@@ -35,6 +35,8 @@ from support.servers.server import Database
 from support.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from support.waiting import wait_until
 
+pytestmark = pytest.mark.external
+
 __all__ = ["aliases"]
 
 LOST = ConnectionResetError()

@@ -19,6 +19,8 @@ from support.servers.postgres import ROLE, Postgres, role_url
 from support.sql.two_phase.accounts import Crash, after
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 
 class Shop:
     """A database and a directory. The application's user is a member of the role `tenant`."""

@@ -188,6 +188,7 @@ def test_a_connection_in_a_transaction_is_rejected_and_left_as_it_was(
         tx.enlist(connection)
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("databases", ["mariadb"], indirect=True)
 def test_a_proxy_that_shares_connections(accounts: Accounts, coordinator: Coordinator) -> None:
     with pytest.raises(DatabaseUnsuitable, match="GET_LOCK"), coordinator.transaction() as tx:

@@ -382,6 +382,7 @@ async def test_the_work_for_a_write_does_not_grow_with_idle_watches() -> None:
     assert calls[1] <= calls[0] * 1.01
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_time_limits")
 @in_loop
 async def test_watches_that_resume_together_do_not_each_scan_the_history() -> None:

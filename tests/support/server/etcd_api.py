@@ -170,7 +170,14 @@ def run(body: Body, *, leads: bool = False, has_users: bool = False, seed: int =
 
 def simulated(**options: Any) -> Callable[[Body], Callable[[], None]]:
     """Turn a coroutine function into a test; see `run`."""
-    return lambda body: lambda: run(body, **options)
+
+    def decorate(body: Body) -> Callable[[], None]:
+        def test() -> None:  # pytest cannot put a mark on a lambda
+            run(body, **options)
+
+        return test
+
+    return decorate
 
 
 def put_op(key: bytes, value: bytes = b"", **fields: Any) -> schema.RequestOp:

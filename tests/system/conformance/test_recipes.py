@@ -19,8 +19,6 @@ from support.system.conformance.backends import DIFFERENCES
 from support.system.conformance.services import running
 from support.system.conformance.suite import run_suite
 
-pytestmark = pytest.mark.slow
-
 SHORT_FORM = {
     ("folder", None),
     ("paxos", ProcessFault.KILL),
@@ -42,8 +40,8 @@ MATRIX = [
 ]
 
 
+@pytest.mark.slow(except_for=["folder-calm", "paxos-kill"])
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
-@pytest.mark.essential("folder-calm", "paxos-kill")
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
 ) -> None:

@@ -39,6 +39,7 @@ def promised(world: World, *names: str) -> World:
 # G1: an equivocating commander, who may send nothing to some.
 
 
+@pytest.mark.slow
 def test_g1_an_equivocating_commander_changes_nothing() -> None:
     assert set(verdicts(check(generals(traitors="p1"))).values()) == {"holds"}
 

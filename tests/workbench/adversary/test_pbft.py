@@ -113,6 +113,7 @@ def split(*traitors: str) -> World:
     return msgspec.structs.replace(with_byzantine_primary(), byzantine=byzantine)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["replica agreement", "one order", "true results"])
 def test_f_plus_1_traitors_break_every_safety_property(judged: str) -> None:
     """The negative control: a suite that cannot fail would prove nothing."""

@@ -128,6 +128,7 @@ def test_strategies_work_with_every_protocol(protocol: str) -> None:
     assert len(armed_all.processes) == len(world.processes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_a_process_may_be_armed_like_a_role(name: str) -> None:
     world = with_adversaries(build_world("paxos", "colocated"), [("n1", name)])
@@ -233,6 +234,7 @@ def test_a_node_with_another_role_owes_nothing() -> None:
         assert sends(effects) == [Send("d", Order("got it"))]
 
 
+@pytest.mark.slow
 def test_debts_must_be_forgiven_where_messages_are_lost(monkeypatch: pytest.MonkeyPatch) -> None:
     def broken() -> set[str | None]:
         accounts = tuple((f"r{i}", "reciprocal") for i in range(1, 5))

@@ -88,6 +88,7 @@ class Game:
         return [each["name"] for each in self.state["properties"] if each["status"] == "violated"]
 
 
+@pytest.mark.slow
 def test_a_message_arrives_once_for_each_copy() -> None:
     game = Game("protocol=paxos")
     game.press("p1 a1", "Duplicate", "Deliver", "Deliver")
@@ -132,6 +133,7 @@ def test_a_faulty_replica_cannot_change_what_another_node_has_signed() -> None:
     assert "Endorsement(battle=1, order=retreat, after=(p1)) signed by p3" in relayed
 
 
+@pytest.mark.slow
 def test_a_lying_commander_is_no_loyal_one_and_going_back_restores_him() -> None:
     game = Game("protocol=byzantine_generals&world=three")
     game.press("p1 p2", "1:retreat")
@@ -155,6 +157,7 @@ def test_moves_outside_the_model_are_named() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_cycle_that_starves_a_message_or_a_timer_is_no_livelock() -> None:
     game = Game("protocol=gray_lamport_commit")
     game.press("rm1", "Fire prepare")
@@ -186,6 +189,7 @@ def test_without_faults_every_protocol_keeps_its_properties_and_assumptions() ->
 # Links.
 
 
+@pytest.mark.slow
 def test_a_link_gives_the_same_page_in_another_playground() -> None:
     game = Game("protocol=ben_or")
     for _ in range(30):
@@ -225,6 +229,7 @@ def test_a_link_cannot_load_a_file(own_file: Path) -> None:
     assert not own_file.with_name("loaded").exists()
 
 
+@pytest.mark.slow
 def test_a_file_of_ones_own_is_played_with_its_failures(own_file: Path) -> None:
     game = Game(playground=Playground(run_in(f"protocol={own_file}")))
     game.press("light", "Crash", "Restart", "Fire switch", "Fire fuse")
@@ -235,6 +240,7 @@ def test_a_file_of_ones_own_is_played_with_its_failures(own_file: Path) -> None:
 # The checker.
 
 
+@pytest.mark.slow
 def test_the_checker_starts_from_the_present_state() -> None:
     game = Game("protocol=paxos&mutant=ignores_votes")
     start = game.state
@@ -256,6 +262,7 @@ def test_the_checker_starts_from_the_present_state() -> None:
     assert game.state["cuts"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals", "two_generals"])
 def test_from_the_start_the_search_sees_as_many_states_as_the_checker(protocol: str) -> None:
     world = "tla" if protocol == "gray_lamport_commit" else "small"
@@ -287,6 +294,7 @@ def assert_reproduced(trace: Trace) -> None:
     assert trace.header.violated in (None, *red)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals"])
 def test_counterexamples_of_the_checker_open(protocol: str) -> None:
     for mutant in find_mutants(protocol):
@@ -297,6 +305,7 @@ def test_counterexamples_of_the_checker_open(protocol: str) -> None:
                 assert_reproduced(violation.trace)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["paxos", "three_phase_commit", "ben_or"])
 def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
     for seed in range(4):
@@ -304,6 +313,7 @@ def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
         assert_reproduced(Trace(trace.header, trace.records[:300]))
 
 
+@pytest.mark.slow
 def test_a_node_that_crashes_within_its_start_blocks_those_who_wait_for_it() -> None:
     assert_reproduced(gives_up("", "flooding_consensus", "patient", "", waits=3).trace)
 

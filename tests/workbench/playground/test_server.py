@@ -79,6 +79,7 @@ def test_the_command_opens_a_recorded_run_until_ctrl_c(
     assert len(state["rows"]) > len(state["nodes"])  # more has happened than their starts
 
 
+@pytest.mark.slow
 def test_the_command_reports_mistakes_before_it_serves(server: PlaygroundServer) -> None:
     with pytest.raises(UsageError, match=r"\bpaxos\b"):
         play_command("paxoss")

@@ -28,6 +28,7 @@ def _outcome(result: Campaign) -> dict[str, Any]:
     return data
 
 
+@pytest.mark.slow
 def test_one_and_two_processes_give_the_same_result() -> None:
     task = Task(protocol="paxos", fault_settings={"unsafe_ms": 2_000})
     one = campaign(task, first=5, count=25)
@@ -55,6 +56,7 @@ def test_a_campaign_ends_early_if_no_run_ends() -> None:
     assert (endless.seeds, endless.bounded, endless.interrupted) == (3, 3, False)
 
 
+@pytest.mark.slow
 def test_a_few_unfinished_runs_do_not_end_a_campaign() -> None:
     task = Task(protocol="paxos", world="small", steps_max=248)
     assert all(run.bounded for run in run_seeds(task, range(36, 39)).runs)
@@ -89,6 +91,7 @@ def test_the_command_includes_all_settings(task: Task, command: str) -> None:
     assert task.command(3) == command
 
 
+@pytest.mark.slow
 def test_progress_counts_seeds() -> None:
     seen: list[int] = []
     campaign(Task(protocol="paxos", world="small"), first=0, count=25, progress=seen.append)
@@ -107,6 +110,7 @@ def test_a_task_can_be_sent_to_another_process() -> None:
     assert simulate.__module__ == "quorate.workbench.sim.single_run"
 
 
+@pytest.mark.slow
 def test_an_interrupted_campaign_keeps_its_findings() -> None:
     def interrupt(done: int) -> None:
         if done == 30:
@@ -148,6 +152,7 @@ def fails(error: tuple[type[Exception], tuple[int, ...]]) -> None:
     raise kind(*arguments)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", [(KeyError, (1,)), (Apart, (1, 2))])
 def test_an_error_in_another_process_shows_where_it_occurred(error: Any) -> None:
     with executor_for(jobs=2) as executor, pytest.raises(error[0]) as failure:
@@ -190,6 +195,7 @@ with executor_for(2) as executor:
 """
 
 
+@pytest.mark.slow
 def test_worker_processes_end_with_their_killed_parent() -> None:
     with subprocess.Popen([sys.executable, "-c", KILLED], stdout=subprocess.PIPE) as parent:
         output, _ = parent.communicate(timeout=30)  # which the workers have open, too

@@ -64,6 +64,7 @@ PROPERTIES_BY_NAME = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("checked", "network", "crashes", "again", "keeps", "holds"),
     [

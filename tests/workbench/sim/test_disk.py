@@ -41,6 +41,7 @@ class Store(Actor):
         self.asked += 1
 
 
+@pytest.mark.slow
 def test_any_number_of_steps_may_remain_unforced() -> None:
     disk, store = SimDisk(Store("s"), Faults(), random.Random(0)), Store("s")
     for _ in range(70_000):
@@ -113,6 +114,7 @@ def test_a_log_continues_after_recovery() -> None:
     assert _same(disk.recover(0, 0, may_be_lost=False), after)
 
 
+@pytest.mark.slow
 def test_only_the_torn_record_is_cut_off() -> None:
     log = _log()
     before = log.read(checksums=True)
@@ -125,6 +127,7 @@ def test_only_the_torn_record_is_cut_off() -> None:
         assert _same(log.read(checksums=True), before)
 
 
+@pytest.mark.slow
 def test_every_harmful_flipped_bit_is_noticed() -> None:
     right, noticed = _log(SHORT).read(checksums=True), 0
     size = len(_log(SHORT)._data)
@@ -158,6 +161,7 @@ class _Pick(random.Random):
         return self._sample
 
 
+@pytest.mark.slow
 def test_without_checksums_a_flipped_bit_is_taken_for_data() -> None:
     silent = 0
     right = _log().read(checksums=False)
@@ -268,6 +272,7 @@ def _gone(outcome: SimulationResult) -> set[str]:
 PAXOS = build_world("paxos", settings={"acceptors": 5})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mid_step", [0.0, 1.0])
 def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
     seen = set()
@@ -280,6 +285,7 @@ def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
     assert seen == {2}  # as many as a group of five can lose
 
 
+@pytest.mark.slow
 def test_too_many_stopped_nodes_prevent_decisions_but_are_safe() -> None:
     decided = 0
     for seed in range(20):

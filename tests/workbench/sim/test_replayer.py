@@ -76,6 +76,7 @@ def test_a_trace_replays_the_same_with_any_faults(
     assert kinds == {"during", "undone", "unheard"}
 
 
+@pytest.mark.slow
 def test_a_trace_replays_the_same_after_writing_and_reading(tmp_path: Path) -> None:
     world = build_world("paxos", "colocated")
     trace = _traced(world, 3, Faults.swarm(3))

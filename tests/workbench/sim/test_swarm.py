@@ -30,6 +30,7 @@ EQUAL = [
 ]
 
 
+# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.nightly(
     "abcast_by_token-main-{}",
     "abcast_by_timestamps-main-{}",
@@ -42,9 +43,7 @@ EQUAL = [
     "swim-main-{}",
     "bayou-main-{}",
 )
-@pytest.mark.slow
 @pytest.mark.parametrize("task", WORLDS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
-@pytest.mark.essential
 def test_a_few_seeds_hold(task: Task) -> None:
     result = campaign(task, first=0, count=SOME)
     assert [task.command(run.seed) for run in result.failures] == []

@@ -281,6 +281,7 @@ def test_five_participants_beside_acceptors_take_12_17_and_20_messages() -> None
     assert figures("paxos_commit", **five, faults=1, faster=True)[0] == 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "two", "three", "kept", "paxos", "faster"),
     [

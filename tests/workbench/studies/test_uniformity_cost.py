@@ -38,6 +38,7 @@ def test_uniformity_costs_every_abcast_messages_and_time() -> None:
         assert cheap.per_second > dear.per_second
 
 
+@pytest.mark.slow
 def test_the_picture_names_every_flavour(tmp_path: Path) -> None:
     draw(ON_RECORD.rows, tmp_path / "uniformity.svg")
     text = (tmp_path / "uniformity.svg").read_text()

@@ -256,6 +256,7 @@ def test_a_request_that_has_just_come_is_no_reason_to_replace_the_primary() -> N
     assert table.actors["r2"].leaving is None
 
 
+@pytest.mark.slow
 def test_the_required_rate_leaves_a_primary_time_for_long_delays() -> None:
     assert is_answered(700, Paced)
 

@@ -79,6 +79,7 @@ async def assert_restart_keeps_all(world: World) -> None:
     assert not [event for event in world.events if event.what.startswith("exits")]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @pytest.mark.parametrize(
     ("suffix", "damage"),
@@ -108,6 +109,7 @@ def test_doctor_has_damage_repaired_and_reports_it(
     simulate(scenario, seeds=1)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=1)
 async def test_damage_is_repaired_unasked_and_reported_for_a_while(world: World) -> None:
@@ -121,6 +123,7 @@ async def test_damage_is_repaired_unasked_and_reported_for_a_while(world: World)
         await assert_restart_keeps_all(world)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=1)
 async def test_files_are_read_no_faster_than_the_limit(world: World) -> None:
@@ -132,6 +135,7 @@ async def test_files_are_read_no_faster_than_the_limit(world: World) -> None:
         assert (await status(ENDPOINTS[0])).scrub.running
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=2)
 async def test_files_that_are_being_replaced_do_not_count_as_damaged(world: World) -> None:

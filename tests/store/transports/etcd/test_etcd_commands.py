@@ -21,6 +21,7 @@ from support.servers.etcd import Etcd
 from support.store.transports.etcd.tools import connect, run
 
 
+@pytest.mark.external
 def test_commands_show_etcd_or_reject_it(
     etcd: Etcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -44,6 +45,7 @@ def test_commands_show_etcd_or_reject_it(
         assert "etcd" in capsys.readouterr().err
 
 
+@pytest.mark.external
 def test_the_doctor_names_a_damaged_object(etcd: Etcd, capsys: pytest.CaptureFixture[str]) -> None:
     doctor = ["doctor", "--endpoints", etcd.url, "--timeout", "60"]
     with quorate.Client(etcd.url, timeout=60) as client:
@@ -62,6 +64,7 @@ def test_no_remedy_names_a_command_that_is_unsupported_on_etcd() -> None:
         assert not re.search(r"quorate (doctor|limits|role)", remedy), reason
 
 
+@pytest.mark.external
 def test_an_import_names_the_keys_that_it_cannot_copy(
     etcd: Etcd, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -98,6 +101,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         assert [item.key for item in target.range(prefix="billing/")] == [b"billing/new"]
 
 
+@pytest.mark.external
 @run
 async def test_an_import_reads_all_pages_at_one_revision(etcd: Etcd) -> None:
     async with connect(etcd.url) as source:

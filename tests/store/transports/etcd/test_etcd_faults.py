@@ -104,6 +104,7 @@ async def test_tokens_rise_and_watches_notice_when_etcd_is_restored_or_rebuilt()
         assert tokens == sorted(set(tokens))
 
 
+@pytest.mark.external
 @run
 async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etcd: Etcd) -> None:
     async with connect(etcd.url) as old, connect(etcd.url) as new:
@@ -113,6 +114,7 @@ async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etc
         assert tokens == sorted(set(tokens))
 
 
+@pytest.mark.external
 @run
 async def test_a_renewal_from_an_earlier_term_does_not_count(etcd: Etcd) -> None:
     receive = ResponseStream.receive
@@ -147,6 +149,7 @@ def delaying_events() -> Iterator[None]:
         follower._take(response)
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("change", ["put", "delete"])
 @run
 async def test_a_mirror_does_not_count_as_current_while_it_lacks_a_change(

@@ -18,6 +18,8 @@ from support.simulator import World, run_seed, start_service
 from support.store.transports.etcd.tools import connect, run
 from support.waiting import eventually
 
+pytestmark = pytest.mark.external
+
 
 async def exercise(client: quorate.AsyncClient) -> list[Any]:
     """The results of many calls, with revisions counted from the first."""

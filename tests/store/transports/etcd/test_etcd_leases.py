@@ -24,6 +24,8 @@ from support.store.transports.etcd.tools import (
 )
 from support.waiting import eventually
 
+pytestmark = pytest.mark.external
+
 Change = Callable[[AsyncClient], Awaitable[object]]
 CHANGES: dict[str, Change] = {
     "refresh": lambda client: client.put("k/a", "", ttl=3600),
@@ -113,7 +115,6 @@ async def test_the_write_that_crosses_the_quota_keeps_its_lease(etcd: Etcd) -> N
         assert [item.value for item in await client.range(prefix="a")] == [b"new"]
 
 
-@pytest.mark.external
 @run
 async def test_a_user_with_narrow_permissions_can_write_and_leaves_no_lease() -> None:
     with Etcd(auth=True) as etcd:

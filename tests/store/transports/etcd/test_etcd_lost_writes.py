@@ -80,6 +80,7 @@ async def test_a_counter_goes_back_only_after_an_error() -> None:
             assert await count(client) == 1
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("call", CALLS)
 @run
 async def test_the_rejected_call_has_no_effect(etcd: Etcd, call: str) -> None:
@@ -93,6 +94,7 @@ async def test_the_rejected_call_has_no_effect(etcd: Etcd, call: str) -> None:
         assert await client.get("n") is None
 
 
+@pytest.mark.external
 @run
 async def test_a_read_that_is_resent_to_another_store_is_rejected(etcd: Etcd) -> None:
     """etcd goes down while a read is in flight, and comes back empty."""
@@ -108,6 +110,7 @@ async def test_a_read_that_is_resent_to_another_store_is_rejected(etcd: Etcd) ->
             await client.get("n")
 
 
+@pytest.mark.external
 @run
 async def test_recipes_leave_the_only_error_to_the_program(
     etcd: Etcd, caplog: pytest.LogCaptureFixture
@@ -131,6 +134,7 @@ async def test_recipes_leave_the_only_error_to_the_program(
     assert caplog.text.count("restored or replaced while") == 1
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("may_read_id", [True, False])
 @run
 async def test_a_loss_is_noticed_on_a_connection_that_outlives_it(
@@ -154,6 +158,7 @@ async def test_a_loss_is_noticed_on_a_connection_that_outlives_it(
             assert await count(client) == 10
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("sign", ["a lower revision", "another cluster id"])
 @run
 async def test_a_user_who_may_not_read_the_id_notices_a_loss_after_a_reconnection(
@@ -177,6 +182,7 @@ async def test_a_user_who_may_not_read_the_id_notices_a_loss_after_a_reconnectio
             assert await count(client) == 2
 
 
+@pytest.mark.external
 @run
 async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
     """Another client changes the store's id with `quorate raise-tokens`."""
@@ -189,6 +195,7 @@ async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
         assert transport_of(client).store_id != former_id
 
 
+@pytest.mark.external
 def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None:
     """A script calls `asyncio.run` for each task, and etcd is replaced between two of them."""
     client = connect(etcd.url)
@@ -203,6 +210,7 @@ def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None
         asyncio.run(last_task())
 
 
+@pytest.mark.external
 @run
 async def test_only_the_creator_of_a_store_prints_a_line(
     etcd: Etcd, capsys: pytest.CaptureFixture[str]

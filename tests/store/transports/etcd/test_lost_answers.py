@@ -23,6 +23,8 @@ from support.servers.etcd import Etcd
 from support.store.transports.etcd.tools import connect, losing_answers, puts, run, transport_of
 from support.waiting import HANG_S, eventually
 
+pytestmark = pytest.mark.external
+
 
 @run
 async def test_a_write_is_unknown_and_is_not_resent(etcd: Etcd) -> None:

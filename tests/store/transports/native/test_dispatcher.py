@@ -33,6 +33,7 @@ from support.system.failover import recorded_links, suspicions
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_starting_watches_constantly_does_not_hide_a_silent_leader(world: World) -> None:
     start_replicas(world)
@@ -44,6 +45,7 @@ async def test_starting_watches_constantly_does_not_hide_a_silent_leader(world: 
             await asyncio.sleep(0.25)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_large_writes_over_a_narrow_link_keep_the_lock_and_the_connection(
     world: World,
@@ -74,6 +76,7 @@ async def test_large_writes_do_not_make_a_leader_with_narrow_links_seem_silent(
         assert len(set(await asyncio.gather(*puts))) == 60
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_large_writes_do_not_hide_a_silent_leader(world: World) -> None:
     start_replicas(world)

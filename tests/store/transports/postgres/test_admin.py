@@ -61,6 +61,7 @@ async def write_as(url: PostgresUrl, format: int) -> None:
         assert await table.append(Append(entry, (await table.exchange(None)).head.epoch))
 
 
+@pytest.mark.external
 def test_an_existing_store_is_found_and_not_replaced(url: PostgresUrl) -> None:
     assert asyncio.run(admin.store_exists(url))
     assert not asyncio.run(admin.store_exists(replace(url, store="other")))
@@ -69,12 +70,14 @@ def test_an_existing_store_is_found_and_not_replaced(url: PostgresUrl) -> None:
     assert asyncio.run(admin.load_store(url)).quota_bytes == messages.STORE_BYTES_MAX
 
 
+@pytest.mark.external
 def test_a_program_that_has_just_written_is_not_excluded(url: PostgresUrl) -> None:
     asyncio.run(write_as(url, FORMAT))
     with pytest.raises(IncompatibleVersion):
         asyncio.run(admin.exclude_older_programs(url, FORMAT + 1))
 
 
+@pytest.mark.external
 def test_the_format_rises_once_if_all_writers_know_it(url: PostgresUrl, database: Any) -> None:
     asyncio.run(write_as(url, FORMAT + 1))
     database.sql(MOVE)  # an epoch change names no format
@@ -85,6 +88,7 @@ def test_the_format_rises_once_if_all_writers_know_it(url: PostgresUrl, database
     assert database.sql("SELECT format, txid FROM quorate.quorate_head") == raised
 
 
+@pytest.mark.external
 def test_raising_the_format_does_not_hide_a_failover(url: PostgresUrl, database: Any) -> None:
     failover = mock.patch.object(LogReader, "catch_up", side_effect=lambda *_: database.sql(MOVE))
     with failover, pytest.raises(Unavailable):

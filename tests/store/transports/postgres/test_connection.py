@@ -35,6 +35,7 @@ def duplicate_socket(opened: connection.PostgresConnection) -> socket.socket:
     return socket.socket(fileno=socket.dup(opened._pgconn.socket))
 
 
+@pytest.mark.external
 def test_a_request_fails_if_the_connection_is_lost_while_it_is_being_sent(url: PostgresUrl) -> None:
     async def main() -> None:
         with contextlib.closing(await connection.connect(url)) as opened:
@@ -53,6 +54,7 @@ def test_a_request_fails_if_the_connection_is_lost_while_it_is_being_sent(url: P
     asyncio.run(main())
 
 
+@pytest.mark.external
 def test_a_lost_socket_that_a_child_has_inherited_does_not_keep_the_loop_busy(
     url: PostgresUrl,
 ) -> None:
@@ -250,6 +252,7 @@ def test_of_all_notices_only_a_cancelled_wait_for_the_standby_fails_a_request(
     assert type(request.exception()) is error
 
 
+@pytest.mark.external
 def test_a_connection_to_a_read_only_server_is_closed(
     url: PostgresUrl, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -264,6 +267,7 @@ def test_a_connection_to_a_read_only_server_is_closed(
     asyncio.run(main())
 
 
+@pytest.mark.external
 def test_an_error_tells_how_many_statements_have_succeeded(url: PostgresUrl) -> None:
     async def main() -> None:
         with contextlib.closing(await connection.connect(url)) as opened:
@@ -275,6 +279,7 @@ def test_an_error_tells_how_many_statements_have_succeeded(url: PostgresUrl) -> 
     asyncio.run(main())
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("is_probe_due", [False, True])
 def test_only_a_probe_logs_in_and_no_session_is_kept_while_too_many_are_abandoned(
     url: PostgresUrl, is_probe_due: bool
@@ -313,6 +318,7 @@ def test_a_rejected_login_is_final_unless_another_server_is_down() -> None:
             ports_tried((1, 2), *outcomes)
 
 
+@pytest.mark.external
 def test_a_rejected_login_is_no_abandoned_session(postgres_server: Any) -> None:
     url = PostgresUrl.parse(f"postgresql://{ROLE}:wrong@{HOST}:{postgres_server.port}/postgres")
     with mock.patch.object(connection.AbandonedSessions, "add") as add:
@@ -321,6 +327,7 @@ def test_a_rejected_login_is_no_abandoned_session(postgres_server: Any) -> None:
         add.assert_not_called()
 
 
+@pytest.mark.external
 def test_a_login_that_times_out_is_closed(url: PostgresUrl) -> None:
     timing_out = mock.patch.object(connection, "_poll", side_effect=TimeoutError)
     with timing_out as poll, pytest.raises(Unavailable):

@@ -33,6 +33,8 @@ from support.servers.postgres import PASSWORD, ROLE, role_url
 from support.store.state.machines import run
 from support.waiting import HANG_S, eventually, wait_until
 
+pytestmark = pytest.mark.external
+
 OF_ROLE = f"FROM pg_stat_activity WHERE usename = '{ROLE}' AND datname = current_database()"
 
 

@@ -16,6 +16,8 @@ from quorate.store.transports.postgres.url import PostgresUrl
 from support.servers.postgres import role_url
 from support.store.transports.postgres.model import LocalTable, Tables
 
+pytestmark = pytest.mark.external
+
 EPOCH = 5
 GRACE_MS = 7_000
 Story = Callable[[LogTable, Callable[[], None]], Awaitable[None]]

@@ -388,6 +388,7 @@ def climbing(top: int, *rounds: str) -> World:
     )
 
 
+@pytest.mark.slow
 def test_a_loop_is_found_although_ballots_grow() -> None:
     verdict = verdict_of(climbing(10**9, "round"), states_max=100)
     assert verdict.verdict == "violated"

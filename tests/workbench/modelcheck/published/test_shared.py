@@ -6,6 +6,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import pairwise, product
 
+import pytest
+
 from quorate.kernel import always
 from support.pins import pin
 from support.workbench.modelcheck.published.board import Board, Way, explore, put
@@ -48,6 +50,7 @@ class Termination(Board):
         return not (seen and not self.active[0]) or not any(self.active)
 
 
+@pytest.mark.slow
 def test_termination_is_detected_on_a_ring_of_three() -> None:
     right = always(
         "right", lambda v: all(b.is_right() for b in v.roles(Termination)), reads_actors=True
@@ -191,6 +194,7 @@ class Tcp(Board):
         return any(self.inboxes) or self.states.count("ESTABLISHED") != 1
 
 
+@pytest.mark.slow
 def test_tcp_with_one_active_open() -> None:
     right = always("right", lambda v: all(b.is_right() for b in v.roles(Tcp)), reads_actors=True)
     result, found = explore(Tcp("board"), right)

@@ -183,6 +183,7 @@ def test_a_published_verdict_depends_on_the_model(
     assert verdicts[violates] == "violated"
 
 
+@pytest.mark.slow
 def test_paxos_does_not_implement_voting_if_proposers_ignore_earlier_votes() -> None:
     paxos: Any = spec_in(f"{GALLERY / 'paxos_refinement.py'}:PaxosImplementsVoting")
 

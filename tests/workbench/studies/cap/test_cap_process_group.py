@@ -56,6 +56,7 @@ def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.Monkey
         run(main())
 
 
+@pytest.mark.slow
 def test_a_process_that_is_killed_later_is_named(tmp_path: Path) -> None:
     world = build_world("quorum_register", settings={"writers": 1, "readers": 0, "replicas": 1})
 

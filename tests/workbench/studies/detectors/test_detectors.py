@@ -69,6 +69,7 @@ def test_the_recorded_figures_are_up_to_date(protocol: str) -> None:
     assert rows == named
 
 
+@pytest.mark.slow
 def test_the_recorded_time_until_a_failed_node_is_probed_is_up_to_date() -> None:
     row = first_ask(4)
     assert row in ON_RECORD.rows

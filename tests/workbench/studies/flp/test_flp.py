@@ -44,6 +44,7 @@ def assert_replays(world: World, result: FlpResult, violated: str) -> None:
     assert (again.violated, again.difference) == (violated, None)
 
 
+@pytest.mark.slow
 def test_a_naive_vote_disagrees() -> None:
     result = flp({votes: voting(votes) for votes in VOTES})
     assert found(result) == [DISAGREES]
@@ -52,6 +53,7 @@ def test_a_naive_vote_disagrees() -> None:
     assert_replays(voting(str(result.given_up.initial)), result, "agreement")
 
 
+@pytest.mark.slow
 def test_initial_configurations_are_univalent_or_bivalent() -> None:
     """A node decides the lower of its own vote and a received one."""
     result = flp({votes: voting(votes) for votes in VOTES})
@@ -120,11 +122,13 @@ def test_an_incomplete_search_excludes_nothing() -> None:
     assert {each.result for each in flp({"begin": world}).violations} == {"not found"}
 
 
+@pytest.mark.slow
 def test_a_protocol_that_flips_coins_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"ctx\.choose"):
         flp({"begin": build_world("ben_or", "small")})
 
 
+@pytest.mark.slow
 def test_the_command_shows_violations_valences_and_the_run(
     capsys: pytest.CaptureFixture[str],
 ) -> None:

@@ -83,6 +83,7 @@ def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_fir
     assert captions(replace(holds, trace=trace), violated) == ["", ""]
 
 
+@pytest.mark.slow
 def test_each_chapter_has_a_text_of_its_own_and_ends_with_a_lab() -> None:
     pages = site.pages()
     del pages["lecture/index.md"]

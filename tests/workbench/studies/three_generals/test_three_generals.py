@@ -181,6 +181,7 @@ def test_unsuitable_worlds_are_rejected() -> None:
 # The command.
 
 
+@pytest.mark.slow
 def test_the_command_counts_or_refutes(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     assert run(["impossible"]) == 0
     out = capsys.readouterr().out

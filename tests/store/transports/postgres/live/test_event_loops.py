@@ -12,6 +12,8 @@ from quorate.store.transports.kinds import find_target
 from support.servers.postgres import Postgres, role_url
 from support.waiting import HANG_S
 
+pytestmark = pytest.mark.external
+
 
 class LikeProactor(asyncio.SelectorEventLoop):
     def add_reader(self, *_: object) -> None:
