@@ -14,9 +14,16 @@ class SiteDocstrings(griffe.Extension):
     def __init__(self, replacements: dict[str, str]) -> None:
         self._replacements = replacements
 
-    def on_instance(self, *, obj: griffe.Object, **_: Any) -> None:
+    def on_instance(
+        self, *, obj: griffe.Object, agent: griffe.Visitor | griffe.Inspector, **_: Any
+    ) -> None:
+        if text := self._replacements.get(obj.path.removeprefix(f"{obj.module.path}.")):
+            obj.docstring = griffe.Docstring(
+                text,
+                parent=obj,
+                parser=agent.docstring_parser,
+                parser_options=agent.docstring_options,
+            )
         if obj.docstring:
-            name = obj.path.removeprefix(f"{obj.module.path}.")
-            text = self._replacements.get(name, obj.docstring.value)
             # griffe highlights doctests only under "Examples:", and we write "Example:".
-            obj.docstring.value = re.sub(r"(?m)^Example:$", "Examples:", text)
+            obj.docstring.value = re.sub(r"(?m)^Example:$", "Examples:", obj.docstring.value)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -24,6 +25,8 @@ FILE_BLOCK = re.compile(r"^```(\w+) (\S+)(?: (\w+))?$", re.MULTILINE)
 NOTICE = re.compile(rf"\A{NOTICE_START}.*-->\n+")
 ALERT = re.compile(r"^> \[!([A-Z]+)\]\n((?:>.*\n)+)", re.MULTILINE)
 """A note or a warning in GitHub's syntax."""
+SECTIONS = {"reference/api": "Python API", "measurements": "Measurements", "design": "Design"}
+"""The folders whose pages have the same subjects as the guides, and what precedes their titles."""
 LEXERS = {"edn": "clojure"}
 
 
@@ -48,7 +51,20 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
 
     destination.parent.mkdir(parents=True, exist_ok=True)
     text = ALERT.sub(_admonition, NOTICE.sub("", text)).replace("<details>", "<details markdown>")
-    destination.write_text(FILE_BLOCK.sub(_titled, LINK.sub(relink, text)))
+    destination.write_text(_with_section(page, FILE_BLOCK.sub(_titled, LINK.sub(relink, text))))
+
+
+def _with_section(page: str, text: str) -> str:
+    """Begin a page's title with its section, so that a search for its subject prefers the guide.
+
+    The navigation shows the section anyway, so it keeps the short title.
+    """
+    folder, _, name = page.rpartition("/")
+    if folder not in SECTIONS or name == "index.md":
+        return text
+    title, _, body = text.removeprefix("# ").partition("\n")
+    short_title = json.dumps(title.removeprefix("quorate."))
+    return f"---\ntitle: {short_title}\n---\n\n# {SECTIONS[folder]}: {title}\n{body}"
 
 
 def _inline(svg: str) -> str:

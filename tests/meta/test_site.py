@@ -12,7 +12,7 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 import pytest
-from playwright.sync_api import Page, expect, sync_playwright
+from playwright.sync_api import Page, ViewportSize, expect, sync_playwright
 
 import fetch_pyodide
 from docs import build
@@ -27,6 +27,24 @@ from support.workbench.playground.player import GAMES, Player
 pytestmark = pytest.mark.slow
 TIMEOUT_MS = 120_000
 PLAYED_CLAIM = "agreement-is-safety-termination-is-liveness"
+SEARCHES = {
+    "lock": "guides/locks",
+    "locks": "guides/locks",
+    "take a lock": "guides/locks",
+    "backup": "guides/backup-and-restore",
+    "back up": "guides/backup-and-restore",
+    "restore": "guides/backup-and-restore",
+    "leader election": "guides/one-worker-of-many",
+    "rate limit": "guides/keys-and-transactions",
+    "outbox": "guides/outbox",
+    "namespace": "guides/namespaces",
+    "Client.lock": "reference/api/locks",
+}
+"""The page that each search must find first: a guide for a task, and the API for a name."""
+WIDE_TABLES = ("guides/locks", "guides/monitoring", "reference/properties", "reference/settings")
+"""Pages whose tables have long code, long names or many columns."""
+PHONE: ViewportSize = {"width": 360, "height": 740}
+DESKTOP: ViewportSize = {"width": 1280, "height": 720}
 
 
 @pytest.fixture(scope="module")
@@ -110,19 +128,44 @@ def page(site: Path) -> Iterator[Page]:
     assert [url for url in requested if url.startswith("http") and home not in url] == []
 
 
+def first_result(page: Page, query: str) -> str:
+    """Search from the home page, and return the page of the first result."""
+    page.goto("index.html")
+    page.get_by_role("button", name="Search").first.click()
+    page.get_by_role("combobox").fill(query)
+    link = page.locator("a[href*='?h=']").first.get_attribute("href") or ""
+    return urlsplit(link).path.lstrip("./").removesuffix(".html")
+
+
+def is_cut_off(page: Page, name: str) -> bool:
+    """Open a page, and tell whether a cell of one of its tables extends beyond the screen."""
+    page.goto(f"{name}.html")
+    page.locator(".md-typeset__table").first.wait_for()
+    overhangs = "cells => cells.some(cell => cell.getBoundingClientRect().right > innerWidth)"
+    return bool(page.locator("article td").evaluate_all(overhangs))
+
+
 def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     """One test, because each worker of pytest-xdist would build the site again."""
     assert list(dead_links(site)) == []
     assert pages_outside_the_navigation(site) == []
     assert unrendered(site) == []
     assert list(undocumented(site)) == []
+    # The docstring of `put` is printed for `Client`, and `AsyncClient` only links to it.
+    summary = (Client.put.__doc__ or "").splitlines()[0]
+    assert (site / "reference/api/keys.html").read_text().count(summary) == 1
 
-    page.get_by_role("button", name="Search").first.click()
+    assert {query: first_result(page, query) for query in SEARCHES} == SEARCHES
     page.get_by_role("combobox").fill("one worker of many")
-    result = page.locator("a[href*='one-worker-of-many.html?h=']").first
-    expect(result).to_be_visible(timeout=TIMEOUT_MS)
-    result.click()
-    expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
+    page.locator("a[href*='one-worker-of-many.html?h=one']").first.click()
+    expect(page.locator("h1")).to_contain_text("Leader election", timeout=TIMEOUT_MS)
+
+    page.set_viewport_size(PHONE)
+    assert [name for name in WIDE_TABLES if is_cut_off(page, name)] == []
+    page.goto("guides/locks.html")
+    expect(page.locator("td[data-label='What it does']").first).to_have_css("display", "block")
+    page.set_viewport_size(DESKTOP)
+    expect(page.locator("[data-stacked]")).to_have_count(0, timeout=TIMEOUT_MS)
 
     # Python in the browser has only a few packages, so a new import can break the playground.
     page.get_by_title("Switch to dark mode").click()
