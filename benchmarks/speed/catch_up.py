@@ -31,7 +31,7 @@ from quorate.client.async_client import AsyncClient
 from quorate.runtime.disk import used_mark
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import ServiceError
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from quorate.store.transports.native.admin import status
 
 CALLERS = 64

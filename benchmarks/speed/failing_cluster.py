@@ -12,7 +12,7 @@ from pathlib import Path
 from quorate.kernel import NodeId
 from quorate.runtime.disk import Disk
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import ReplicaRole
+from quorate.store.api.status_report import ReplicaRole
 from quorate.store.transports.native.admin import status
 from quorate.testing.cluster import FaultyCluster
 

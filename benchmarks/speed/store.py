@@ -23,7 +23,7 @@ from quorate.admin.local_cluster import LocalCluster
 from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from quorate.store.transports.native.admin import status
 
 FILLERS = 256

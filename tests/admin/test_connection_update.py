@@ -16,7 +16,8 @@ from quorate.admin.doctor.findings import FindingCode
 from quorate.cli import run
 from quorate.cli.service import members
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, ReplicaRole, Report
+from quorate.store.api.messages import MemberAction, Reconfigure
+from quorate.store.api.status_report import MemberRole, ReplicaRole, Report
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.transports.native import admin
 from quorate.store.transports.replica_status import ReplicaStatus

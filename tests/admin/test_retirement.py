@@ -8,7 +8,8 @@ import pytest
 
 from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
 from quorate.admin.store_admin import admin_of
-from quorate.store.api.messages import RETIRED_KEY, Put
+from quorate.store.api.key_layout import RETIRED_KEY
+from quorate.store.api.messages import Put
 from quorate.store.state.audited_changes import Retirement
 from quorate.store.state.backup_file import read_backup
 from quorate.store.state.state_machine import StateMachine

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from quorate.admin.local_cluster_configs import prepare
 from quorate.admin.supervisor import BOOTSTRAPPED_FILE, Supervisor
 from quorate.errors import UsageError
-from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.api.status_report import ReplicaRole, Report
 from support.waiting import wait_until
 
 IDLE = "import sys; sys.stdin.read()"

@@ -39,7 +39,7 @@ from quorate._util import tls
 from quorate.admin.cluster_init import with_certificate
 from quorate.errors import UsageError
 from quorate.runtime.disk import used_mark
-from quorate.store.api.messages import PAGE_BYTES
+from quorate.store.api.limits import PAGE_BYTES
 from quorate.store.config.addresses import address
 from quorate.store.config.certificates import CA_FILE, Authority
 from quorate.store.config.connection_string import ConnectionString

@@ -23,7 +23,7 @@ from functools import partial
 from typing import Any
 
 from campaigns.verdict import conclude, summary
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from quorate.store.config.files import Members
 from quorate.store.transports.etcd.url import EtcdUrl
 from support.simulator import FaultKind, SeedRun, World, run_seed

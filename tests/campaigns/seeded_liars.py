@@ -25,7 +25,7 @@ from quorate.admin.store_admin import admin_of
 from quorate.kernel import NodeId, Output
 from quorate.protocols.byzantine.pbft.messages import ReadAccepted
 from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
-from quorate.store.api import messages
+from quorate.store.api import limits
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.pbft import credentials
 from quorate.store.config.files import Clocks
@@ -209,7 +209,7 @@ def _small_scale() -> Iterator[None]:
     with (
         mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
         mock.patch.object(state_chunks, "RESPONSE_BYTES", 1_000),
-        mock.patch.object(messages, "PAGE_MAX", 4),
+        mock.patch.object(limits, "PAGE_MAX", 4),
         mock.patch.object(operations, "REPLAY_AFTER_S", 0.5),
         mock.patch.object(state_chunks, "BUDGET_BYTES_MIN", 100_000),
     ):

@@ -13,7 +13,7 @@ import pytest
 import quorate
 from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, nested_txn
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api import messages
+from quorate.store.api import limits
 from quorate.store.state import keyspace, work_limit
 from support.simulator import World, simulate, start_service
 
@@ -102,7 +102,7 @@ async def test_a_transaction_takes_one_branch_in_one_revision(world: World) -> N
 async def test_a_result_that_lacks_items_raises_although_the_write_happened(world: World) -> None:
     start_service(world)
     async with AsyncClient() as client:
-        await client.put("big", bytes(messages.VALUE_BYTES_MAX))
+        await client.put("big", bytes(limits.VALUE_BYTES_MAX))
         with pytest.raises(quorate.ResultTruncated) as caught:
             await client.txn(then=[Key("done").put(""), *[Key("big").get()] * 3])
         assert caught.value.result.succeeded

@@ -26,7 +26,8 @@ from quorate.recipes.state_machines.snapshotter import Snapshotter
 from quorate.server.conditions import OBJECT_CONDITIONS, REPLICA_CONDITIONS, STATUS_CONDITIONS
 from quorate.server.metrics import ReplicaCollector
 from quorate.sql.status import InDoubtStatus, OutboxStatus
-from quorate.store.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
+from quorate.store.api.messages import Put, SetUser
+from quorate.store.api.status_report import ReplicaRole, Report, ScrubStatus
 from quorate.store.api.users import Token, User
 from quorate.store.config.files import Tls
 from quorate.store.config.trust import Trust, to_pem

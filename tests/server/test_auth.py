@@ -16,6 +16,7 @@ from quorate import Code, Role, Unauthenticated, User
 from quorate.server import auth
 from quorate.server.auth import ANONYMOUS, ClientAuthenticator, Principal
 from quorate.store.api import messages as m
+from quorate.store.api import status_report
 from quorate.store.api.auth_tokens import hash_token, token_id
 from quorate.store.api.errors import Overloaded
 from quorate.store.config.files import Auth
@@ -352,7 +353,7 @@ def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log(
         replica = await SecuredReplica(tmp_path).start()
         await replica.ask(Principal.of(token="wrong", address="10.0.0.9"), READ)
         await replica.ask(await replica.add_user("alice"), READ)  # she only lacks a permission
-        assert replica.replicator.events.count(m.EventKind.LOGIN) == 1
+        assert replica.replicator.events.count(status_report.EventKind.LOGIN) == 1
 
     asyncio.run(main())
     assert [it["address"] for it in audit_events.find("login.rejected")] == ["10.0.0.9"]

@@ -12,7 +12,7 @@ import pytest
 
 from quorate.server import connection_limits
 from quorate.server.connection_limits import Connections
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication.operator_events import OperatorEvents
 
 

@@ -23,7 +23,7 @@ from quorate.server import native
 from quorate.server.connection_limits import LOGIN_BYTES_MAX, Connections
 from quorate.server.etcd import http2, json_messages, kv_commands
 from quorate.server.etcd.protobuf_scan import FIELDS_MAX, check_field_count
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.errors import Code
 from quorate.store.api.pbft.credentials import REQUESTS_MAX
@@ -64,7 +64,7 @@ class RawClient:
     def __init__(self, replica: SecuredReplica, token: str) -> None:
         self.received: list[Any] = []
         self.closed = False
-        self._frames = messages.FrameReader()
+        self._frames = framing.FrameReader()
         transport = mock.Mock(get_extra_info=lambda *_: None, get_write_buffer_size=int)
         transport.configure_mock(write=self._write, is_closing=bool, close=self._close)
         self.connection = native.NativeConnection(
@@ -72,7 +72,7 @@ class RawClient:
         )
         self._socket = self.connection.meter.wrap(self.connection)
         self._socket.connection_made(transport)
-        self.send(messages.encode(messages.Hello(token=token)))
+        self.send(framing.encode(messages.Hello(token=token)))
         self.received.clear()
 
     def send(self, data: bytes) -> None:
@@ -117,7 +117,7 @@ def test_before_the_login_a_request_is_denied_without_being_decoded_or_kept(
 ) -> None:
     async def test(replica: SecuredReplica, _: BusyClock) -> None:
         client = RawClient(replica, "wrong")
-        data = messages.encode(request_) * 2
+        data = framing.encode(request_) * 2
         with mock.patch.object(native, "_decoder") as decoder:
             for at in range(0, len(data), 1_000):
                 client.send(data[at : at + 1_000])
@@ -137,7 +137,7 @@ def test_before_the_login_a_request_is_denied_without_being_decoded_or_kept(
 def test_a_large_greeting_is_rejected_by_its_length(tmp_path: Path) -> None:
     async def test(replica: SecuredReplica, _: BusyClock) -> None:
         client = RawClient(replica, "wrong")
-        client.send(messages.encode(messages.Hello(token="x" * LOGIN_BYTES_MAX))[:100])
+        client.send(framing.encode(messages.Hello(token="x" * LOGIN_BYTES_MAX))[:100])
         assert client.closed
 
     with_replica(tmp_path, test)
@@ -150,7 +150,7 @@ def test_many_small_frames_are_handled_in_several_turns(token: str, tmp_path: Pa
         with mock.patch.object(
             native, "clock_ms", side_effect=lambda: clock.work(SLICE_S * 0.6) or 0
         ):
-            client.send(messages.encode(messages.Ping()) * 10)
+            client.send(framing.encode(messages.Ping()) * 10)
             assert len(client.received) == 2
             while len(client.received) < 10:
                 await asyncio.sleep(0)
@@ -169,7 +169,7 @@ def test_a_frame_with_a_million_elements_is_rejected_without_being_decoded(tmp_p
         *acknowledgements, response = client.received
         assert set(acknowledgements) == {messages.Receiving()}
         assert (response.code, response.id, response.count) == (Code.INVALID_ARGUMENT, 2, 1)
-        client.send(messages.encode(messages.Ping()))
+        client.send(framing.encode(messages.Ping()))
         assert client.received[-1] is response  # the Ping waits for what the frame has cost
         assert not client.closed
 
@@ -179,10 +179,10 @@ def test_a_frame_with_a_million_elements_is_rejected_without_being_decoded(tmp_p
 def test_the_valid_write_with_the_most_elements_is_accepted_and_charged(tmp_path: Path) -> None:
     async def test(replica: SecuredReplica, _: BusyClock) -> None:
         put = messages.Put(b"k", b"", etcd_client=True)
-        write = messages.Write(1, 1, 1, 0, [put] * messages.OPERATIONS_MAX)
+        write = messages.Write(1, 1, 1, 0, [put] * limits.OPERATIONS_MAX)
         client = RawClient(replica, ROOT_TOKEN)
         with mock.patch.object(replica.handler, "handle") as handle:
-            client.send(messages.encode(write) + messages.encode(messages.Status()))
+            client.send(framing.encode(write) + framing.encode(messages.Status()))
         assert [call.args[1] for call in handle.call_args_list] == [write]
 
     with_replica(tmp_path, test)
@@ -195,7 +195,7 @@ def test_the_batches_of_our_client_are_not_charged(value: bytes, tmp_path: Path)
         client = RawClient(replica, ROOT_TOKEN)
         with mock.patch.object(replica.handler, "handle") as handle:
             for _ in range(30):
-                client.send(messages.encode(write))
+                client.send(framing.encode(write))
         assert handle.call_count == 30
 
     with_replica(tmp_path, test)
@@ -407,7 +407,7 @@ def test_the_client_of_a_pbft_cluster_stays_within_those_limits() -> None:
         async with AsyncClient(cluster.connection(new_token())) as unknown:
             with pytest.raises(Unauthenticated):
                 await unknown.put("large", bytes(500_000))
-        with mock.patch.object(messages, "ELEMENTS_MAX", 1_000), pytest.raises(InvalidArgument):
+        with mock.patch.object(limits, "ELEMENTS_MAX", 1_000), pytest.raises(InvalidArgument):
             await root.txn(then=[Key(str(number)).delete() for number in range(400)])
         # The replicas would drop these reads if they were sent as one operation.
         with (

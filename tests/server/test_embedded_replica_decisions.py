@@ -34,7 +34,7 @@ from quorate.server.embedded_replica import (
 from quorate.store.api.attachment import Attach, LocalStatus, decode_line, encode_line
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.folder_layout import SOCKET
-from quorate.store.api.messages import MemberRole
+from quorate.store.api.status_report import MemberRole
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Config
 from quorate.store.replication.paxos.replicator import PaxosReplicator

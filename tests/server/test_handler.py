@@ -13,7 +13,7 @@ from quorate import Code
 from quorate.properties.log import Decided
 from quorate.server.auth import ANONYMOUS, Principal
 from quorate.server.handler import Handler
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.messages import MemberAction, RequestKind
 from quorate.store.api.results import WriteResult
 from support.store.fakes import (
@@ -73,7 +73,7 @@ def test_an_invalid_write_never_reaches_the_log(tmp_path: Path) -> None:
 def test_both_kinds_of_query_are_validated(tmp_path: Path, kind: type[messages.Query]) -> None:
     """The query has one read too many."""
     replicator, _ = paxos_leader(tmp_path)
-    query = kind(1, [messages.Get(b"k")] * (messages.OPERATIONS_MAX + 1))
+    query = kind(1, [messages.Get(b"k")] * (limits.OPERATIONS_MAX + 1))
     client = FakeClient()
     Handler(replicator, mock.Mock()).handle(ANONYMOUS, query, client)
     assert [response.code for response in client.received] == [Code.INVALID_ARGUMENT]

@@ -17,7 +17,7 @@ from quorate import AsyncClient, Unauthenticated
 from quorate._util.scheduling import Meter
 from quorate.server import monitoring
 from quorate.server.monitoring import CONNECTIONS_MAX, serving
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from support.prerequisites import require_linux
 from support.server.monitored import monitored_replica
 from support.waiting import HANG_S

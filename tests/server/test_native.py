@@ -14,7 +14,7 @@ from quorate.server import connection_limits, native
 from quorate.server.auth import Principal
 from quorate.server.connection_limits import Connections
 from quorate.server.native import NativeConnection
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.errors import Code
 from quorate.store.api.messages import MemberAction
@@ -30,11 +30,11 @@ def fake_handler() -> Any:
     return handler
 
 
-NOT_UTF_8 = messages.encode(messages.Reconfigure(MemberAction.LEAD, "n2")).replace(
+NOT_UTF_8 = framing.encode(messages.Reconfigure(MemberAction.LEAD, "n2")).replace(
     b"n2", b"\xff\xff"
 )
 TOO_DEEP = b"\0\0\x27\x13\x92\xa1p" + b"\x91" * 9999 + b"\x90"  # a ping, and more
-NO_TAG = messages.encode(["w", 1, 1, 1, 0, [[]]])
+NO_TAG = framing.encode(["w", 1, 1, 1, 0, [[]]])
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,7 @@ def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) ->
     connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
     connection.connection_made(transport)
     connection.data_received(frame)
-    (body,) = messages.FrameReader().feed(transport.write.call_args.args[0])
+    (body,) = framing.FrameReader().feed(transport.write.call_args.args[0])
     response = msgspec.msgpack.decode(body, type=messages.ErrorResponse)
     assert (response.kind, response.code) == (messages.RequestKind.FRAME, Code.INVALID_ARGUMENT)
     transport.close.assert_called_once()
@@ -66,7 +66,7 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
         transports.append(transport)
         connection = NativeConnection(fake_handler(), connections)
         connection.connection_made(transport)
-        connection.data_received(messages.encode(messages.Hello()))
+        connection.data_received(framing.encode(messages.Hello()))
         connection.data_received((1 << 20).to_bytes(4) + bytes(sent))  # a part of a request
     assert [each.abort.called for each in transports] == [False, False, True]
 
@@ -83,7 +83,7 @@ async def test_a_partial_frame_is_acknowledged_only_after_a_login_and_not_each_t
         connection.partial_record_received()
         assert not send.called
 
-        connection.data_received(messages.encode(messages.Hello()))
+        connection.data_received(framing.encode(messages.Hello()))
         send.reset_mock()
         for part in (1 << 20).to_bytes(4), b"a", b"b":
             connection.data_received(part)
@@ -135,7 +135,7 @@ class Port:
         """Connect, greet, send `more`, and return the transport."""
         connection = NativeConnection(self.handler, self.connections)
         transport = self.accept(connection, host)
-        connection.data_received(messages.encode(messages.Hello(token=token)))
+        connection.data_received(framing.encode(messages.Hello(token=token)))
         connection.data_received(more)
         return transport
 
@@ -178,7 +178,7 @@ def test_unauthenticated_connections_have_their_own_share_of_memory(
     port = Port(limit=100)
     head = (1 << 20).to_bytes(4)
     client = port.connect("valid", head + bytes(9_000))
-    hello = messages.encode(messages.Hello(token="x" * 2_000))
+    hello = framing.encode(messages.Hello(token="x" * 2_000))
     flood = [port.connect("", hello[:1_000]) for _ in range(20)]
     assert not client.abort.called
     assert sum(not each.abort.called for each in flood) == 3 + 1  # checked before each read
@@ -188,7 +188,7 @@ def test_a_connection_is_relayed_only_once() -> None:
     port = Port(limit=10)
     port.handler.leader_address.return_value = "n2:7001"
     with mock.patch.object(port.connections, "start_relay") as start_relay:
-        port.connect("", messages.encode(messages.Hello(relay=True)) * 3)
+        port.connect("", framing.encode(messages.Hello(relay=True)) * 3)
     start_relay.assert_called_once()
 
 
@@ -205,14 +205,14 @@ def test_only_a_folders_server_makes_way_and_only_for_a_newer_release(
     connection = NativeConnection(port.handler, port.connections, make_way=callback)
     transport = port.accept(connection)
     # A client tries to replace a server whose greeting names an older release.
-    (greeting,) = messages.FrameReader().feed(transport.write.call_args.args[0])
+    (greeting,) = framing.FrameReader().feed(transport.write.call_args.args[0])
     announced = msgspec.msgpack.decode(greeting, type=messages.Hello).release
     assert announced == (RELEASE if is_folder else ())
-    connection.data_received(messages.encode(messages.Hello(release=release)))
+    connection.data_received(framing.encode(messages.Hello(release=release)))
     assert (make_way.called, transport.close.called) == (makes_way, not makes_way)
 
 
-MANY = messages.OPERATIONS_MAX + 1
+MANY = limits.OPERATIONS_MAX + 1
 
 
 @pytest.mark.parametrize(
@@ -222,14 +222,14 @@ MANY = messages.OPERATIONS_MAX + 1
 )
 def test_an_invalid_request_before_the_login_ends_the_connection(body: list[Any]) -> None:
     port = Port(limit=10)
-    transport = port.connect("wrong", messages.encode(body))
+    transport = port.connect("wrong", framing.encode(body))
     transport.close.assert_called_once()
     port.handler.deny_unauthenticated.assert_not_called()
 
 
 def test_an_unknown_request_before_the_login_is_denied_like_any_other() -> None:
     port = Port(limit=10)
-    transport = port.connect("wrong", messages.encode(["later", 7, b"more"]))
+    transport = port.connect("wrong", framing.encode(["later", 7, b"more"]))
     transport.close.assert_not_called()
     assert port.handler.deny_unauthenticated.call_args.args[1] == messages.UnknownRequest(7)
 
@@ -239,7 +239,7 @@ def test_a_login_may_arrive_in_pieces_or_together_with_requests(step: int) -> No
     port = Port(limit=10)
     transport = port.accept(connection := NativeConnection(port.handler, port.connections))
     sent = [messages.Hello(token="valid"), messages.Status(), messages.Unwatch(1)]
-    data = b"".join(map(messages.encode, sent))
+    data = b"".join(map(framing.encode, sent))
     for at in range(0, len(data), step):
         connection.data_received(data[at : at + step])
     connection.data_received(b"")
@@ -251,9 +251,9 @@ def test_a_login_may_arrive_in_pieces_or_together_with_requests(step: int) -> No
 def test_input_protects_a_client_from_eviction() -> None:
     port = Port(limit=3)
     busy = port.accept(connection := NativeConnection(port.handler, port.connections))
-    connection.data_received(messages.encode(messages.Hello(token="valid")))
+    connection.data_received(framing.encode(messages.Hello(token="valid")))
     idle = port.connect("valid")
-    connection.data_received(messages.encode(messages.Ping()))
+    connection.data_received(framing.encode(messages.Ping()))
     port.connect("valid")
     assert (busy.abort.called, idle.abort.called) == (False, True)
 
@@ -291,7 +291,7 @@ def test_only_a_replica_with_the_secret_can_act_for_a_client(
         transport = port.accept(connection)
         identity = Principal(common_name="root").to_forwarded(secret)
         hello = messages.Hello(forwarded_identity=identity, forwarded_address="10.0.0.9")
-        connection.data_received(messages.encode(hello))
+        connection.data_received(framing.encode(hello))
         port.handler.connected.assert_called_once_with(expected, connection)
         other = port.connect("valid")
         port.connections.abort_forwarded()
@@ -310,16 +310,16 @@ def test_under_pbft_only_a_signature_logs_in(is_proved: bool) -> None:
         token="valid", token_hash="hash", proof=b"proof", forwarded_identity=identity
     )
     with mock.patch.object(native, "is_valid_login", return_value=is_proved):
-        connection.data_received(messages.encode(hello))
+        connection.data_received(framing.encode(hello))
     expected = Principal("hash" if is_proved else "", address="10.0.0.1")
     port.handler.connected.assert_called_once_with(expected, connection)
 
 
 def test_a_long_list_of_numbers_is_rejected_without_being_decoded() -> None:
     port = Port(limit=10)
-    numbers = [0] * max(native.UNSCANNED_BYTES_MAX, messages.ELEMENTS_MAX + 1)
+    numbers = [0] * max(native.UNSCANNED_BYTES_MAX, limits.ELEMENTS_MAX + 1)
     with mock.patch.object(native, "_decoder", wraps=native._decoder) as decoder:
-        transport = port.connect("valid", messages.encode(["q", 1, numbers]))
+        transport = port.connect("valid", framing.encode(["q", 1, numbers]))
     assert decoder.decode.call_count == 1  # the greeting
     transport.close.assert_not_called()
 

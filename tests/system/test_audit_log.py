@@ -15,7 +15,7 @@ import pytest
 
 from quorate import Client, LocalCluster, Unauthenticated
 from quorate.cli import run
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.replication import audit_log
 from quorate.store.replication.audit_log import AuditLog, LoginPort, Origin
@@ -200,7 +200,7 @@ def test_a_user_without_permissions_cannot_write_to_the_audit_log(
     async def main() -> None:
         replica = await SecuredReplica(tmp_path).start()
         alice = await replica.add_user("alice", lock=("shop",))
-        key = messages.LOCKS_PREFIX + b"shop/"
+        key = key_layout.LOCKS_PREFIX + b"shop/"
         for user, is_lock in ((alice, False), (ROOT, False), (alice, True)):
             lease = (await replica.write(user, messages.Grant(60_000))).lease
             if is_lock:

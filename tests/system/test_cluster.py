@@ -19,7 +19,7 @@ from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import run as quorate
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client
-from quorate.store.api import messages
+from quorate.store.api import limits
 from quorate.store.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.store.config.addresses import address
 from quorate.store.config.files import save_config
@@ -173,7 +173,7 @@ def test_a_value_that_is_too_long_is_rejected_before_it_is_sent(cluster: LocalCl
         Client(cluster.endpoints, timeout=HANG_S) as client,
         pytest.raises(InvalidArgument, match="1572864"),
     ):
-        client.put("k", b"x" * (messages.VALUE_BYTES_MAX + 1))
+        client.put("k", b"x" * (limits.VALUE_BYTES_MAX + 1))
 
 
 @pytest.mark.slow

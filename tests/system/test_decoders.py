@@ -56,7 +56,7 @@ from quorate.server.data_directory import write_data_directory
 from quorate.server.etcd import call_dispatch, json_messages, protobuf_scan
 from quorate.server.replica import initial_state
 from quorate.server.tls import ReplicaTls
-from quorate.store.api import messages, store_format, values
+from quorate.store.api import framing, messages, store_format, values
 from quorate.store.api.pbft import signed_config
 from quorate.store.api.pbft.labels import StoreLabel, decode_label
 from quorate.store.api.pbft.signatures import public_key
@@ -175,7 +175,7 @@ def request_up_to_the_store(data: bytes, directory: Path) -> None:
         transport = mock.Mock(get_extra_info=lambda _: None, get_write_buffer_size=lambda: 0)
         link = native.NativeConnection(replica.handler, native.Connections(9, 1 << 30, mock.Mock()))
         link.connection_made(transport)
-        link.data_received(messages.encode(messages.Hello(token="the token of root")))
+        link.data_received(framing.encode(messages.Hello(token="the token of root")))
         link.data_received(framed(data))
         await replica.write(replica.root, messages.NoOp())  # decides what was proposed before
         await replica.handler.stop()
@@ -276,7 +276,7 @@ def answer(data: bytes, _: Path) -> None:
     async def main() -> None:
         link = connection.ReplicaConnection(lambda *_: None)
         link.connection_made(mock.Mock())
-        link.data_received(framed(data) + messages.encode(messages.Hello(relay=True)) + data)
+        link.data_received(framed(data) + framing.encode(messages.Hello(relay=True)) + data)
 
     asyncio.run(main())
 

@@ -13,7 +13,7 @@ import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.admin.local_cluster_configs import prepare
 from quorate.store.api.errors import error_for
-from quorate.store.api.messages import VALUE_BYTES_MAX
+from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.config.files import load_config
 from quorate.store.replication.paxos import replicator
 from quorate.store.replication.paxos.proposals import Proposals

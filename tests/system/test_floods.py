@@ -18,7 +18,7 @@ from quorate import Client, LocalCluster
 from quorate._platform.processes import raise_file_limit
 from quorate._util import tls
 from quorate.server.connection_limits import UNAUTHENTICATED_MAX
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.config.addresses import address
 from quorate.store.config.connection_string import ConnectionString
 from support.prerequisites import require_linux
@@ -59,7 +59,7 @@ class Attacker:
         self._send(self._context.wrap_socket(raw, server_hostname=tls.REPLICA_NAME), data)
 
     def log_in(self, data: bytes = b"") -> socket.socket:
-        self.tls(self.client_port, messages.encode(messages.Hello(token=self._token)) + data)
+        self.tls(self.client_port, framing.encode(messages.Hello(token=self._token)) + data)
         return self.sockets[-1]
 
     def _send(self, link: socket.socket, data: bytes) -> None:
@@ -89,8 +89,8 @@ def peak_mib(cluster: LocalCluster) -> list[int]:
 
 def answers_a_ping(link: socket.socket) -> bool:
     link.settimeout(60)
-    link.sendall(messages.encode(messages.Ping()))
-    frames = messages.FrameReader()
+    link.sendall(framing.encode(messages.Ping()))
+    frames = framing.FrameReader()
     while data := link.recv(MIB):
         for body in frames.feed(data):
             if isinstance(msgspec.msgpack.decode(body, type=messages.FromServer), messages.Pong):
@@ -100,7 +100,7 @@ def answers_a_ping(link: socket.socket) -> bool:
 
 def queries(count: int) -> bytes:
     return b"".join(
-        messages.encode(messages.Query(id, [messages.Get(b"large")])) for id in range(count)
+        framing.encode(messages.Query(id, [messages.Get(b"large")])) for id in range(count)
     )
 
 
@@ -114,7 +114,7 @@ def test_unauthenticated_connections_use_little_memory_and_disturb_no_client(
             idle_client = attacker.log_in()
             assert answers_a_ping(idle_client)
             hello = attacker.client_hello
-            unfinished = messages.FRAME_BYTES_MAX.to_bytes(4) + bytes(messages.FRAME_BYTES_MAX - 1)
+            unfinished = limits.FRAME_BYTES_MAX.to_bytes(4) + bytes(limits.FRAME_BYTES_MAX - 1)
             attacks = itertools.cycle([
                 (attacker.tcp, attacker.client_port, b""),
                 (attacker.tcp, attacker.peer_port, b""),
@@ -122,10 +122,10 @@ def test_unauthenticated_connections_use_little_memory_and_disturb_no_client(
                 (attacker.tcp, attacker.client_port, hello),
                 (attacker.tcp, attacker.peer_port, hello),
                 (attacker.tcp, attacker.peer_port, b"\x16" + b"\xff" * 1000),
-                (attacker.tls, attacker.client_port, messages.encode(messages.Hello(token="no"))),
+                (attacker.tls, attacker.client_port, framing.encode(messages.Hello(token="no"))),
                 (attacker.tls, attacker.client_port, unfinished),
                 (attacker.tls, attacker.client_port, queries(2_000)),
-                (attacker.tls, attacker.follower, messages.encode(messages.Hello(relay=True))),
+                (attacker.tls, attacker.follower, framing.encode(messages.Hello(relay=True))),
             ])  # fmt: skip
             before = peak_mib(cluster)
             slowest_s = 0.0

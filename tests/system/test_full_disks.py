@@ -8,9 +8,7 @@ import pytest
 
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.errors import ServiceError, StoreFull
-from quorate.store.api.messages import (
-    VALUE_BYTES_MAX,
-)
+from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.transports.native.admin import status
 from support.simulator import World
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas

@@ -16,7 +16,7 @@ from quorate.admin.backup import save_store
 from quorate.admin.store_admin import admin_of
 from quorate.server import generation_check
 from quorate.server.main import serve
-from quorate.store.api.messages import ReplicaRole
+from quorate.store.api.status_report import ReplicaRole
 from quorate.store.config.files import Members, Replica
 from quorate.store.state.backup_file import read_backup
 from quorate.store.state.log_entry import new_origin

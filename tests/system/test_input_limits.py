@@ -22,7 +22,7 @@ from quorate._util.input_limits import (
     TOML_DEPTH_MAX,
 )
 from quorate.cli import BAD_ARGUMENTS, run
-from quorate.store.api.messages import VALUE_BYTES_MAX
+from quorate.store.api.limits import VALUE_BYTES_MAX
 from support.recipes.bank import Bank
 from support.waiting import HANG_S
 

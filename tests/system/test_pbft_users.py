@@ -13,7 +13,7 @@ import pytest
 
 from campaigns.pbft_guards import without
 from quorate import AsyncClient, PermissionDenied, TlsError, Unauthenticated, Unavailable
-from quorate.store.api import messages
+from quorate.store.api import framing, messages, status_report
 from quorate.store.api.auth_tokens import new_token, signing_key
 from quorate.store.replication.pbft import access, replicator
 from quorate.store.transports.native import connection
@@ -166,14 +166,14 @@ async def is_login_replayable(cluster: SimulatedCluster, root: AsyncClient) -> b
     await asyncio.sleep(1)
     with mock.patch.object(connection.ReplicaConnection, "write", record):
         await status("n1:7001", credentials=cluster.connection().credentials)
-    seen = b"".join(map(messages.encode, sent))
+    seen = b"".join(map(framing.encode, sent))
     for secret in (cluster.root_token, signing_key(cluster.root_token)):
         assert secret.encode() not in seen
     answers: asyncio.Queue[Any] = asyncio.Queue()
     thief = await connection.connect(lambda _, it: answers.put_nowait(it), ("n2", 7001), 5)
     for message in sent:
         thief.write(message)
-    return isinstance(await answers.get(), messages.Report)
+    return isinstance(await answers.get(), status_report.Report)
 
 
 def test_a_login_at_one_replica_is_useless_at_another() -> None:

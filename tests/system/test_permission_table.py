@@ -16,7 +16,7 @@ from quorate.recipes.state_machines.log import MachineLog
 from quorate.recipes.state_machines.snapshotter import BUSY_LOG_BYTES_MIN
 from quorate.sql.two_phase.decision_log import log_prefix
 from quorate.store.api.auth_tokens import new_token
-from quorate.store.api.messages import PROPOSALS_PREFIX
+from quorate.store.api.key_layout import PROPOSALS_PREFIX
 from support.recipes.bank import Bank
 from support.simulator import World, run_seed
 from support.system.simulated_pbft import SimulatedCluster

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, HealthReason, LocalCluster, ServiceError, UsageError
 from quorate.store.api.auth_tokens import hash_token
-from quorate.store.api.messages import VALUE_BYTES_MAX
+from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Auth, Members, Replica, load_members
 from quorate.store.state.quotas import compaction_reserve

@@ -25,7 +25,7 @@ from quorate.server.auth import Principal
 from quorate.server.connection_limits import HANDSHAKE_S
 from quorate.server.replica import load_tls
 from quorate.server.tls import ReplicaTls
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.config.addresses import address
 from quorate.store.config.certificates import Authority
 from quorate.store.config.connection_string import ConnectionString, Credentials
@@ -123,7 +123,9 @@ def test_the_secret_alone_does_not_allow_acting_for_a_user(
 
     with client_with(cluster) as root:
         root.put("root exists", "")
-    assert type(asyncio.run(response_with(str(cluster.directory / "n1.pem")))) is messages.Report
+    assert (
+        type(asyncio.run(response_with(str(cluster.directory / "n1.pem")))) is status_report.Report
+    )
     for cert in ("", str(user)):
         assert isinstance(asyncio.run(response_with(cert)).error(), Unauthenticated)
 

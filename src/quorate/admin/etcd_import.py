@@ -12,7 +12,7 @@ from quorate._util.progress import OnProgress, no_progress
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.keys.names import key_prefix, name_in
 from quorate.recipes.state_machines.log import MachineLog
-from quorate.store.api import messages
+from quorate.store.api import key_layout
 from quorate.store.api.errors import Code, Compacted, InvalidArgument
 from quorate.store.api.items import Item
 from quorate.store.api.values import prefix_end
@@ -110,9 +110,9 @@ class EtcdImport:
 
     async def _copy(self, kv: schema.KeyValue) -> None:
         report = self.report
-        if kv.key.startswith(messages.OBJECTS_PREFIX):  # these must keep their order
+        if kv.key.startswith(key_layout.OBJECTS_PREFIX):  # these must keep their order
             self._objects[name_in(kv.key)].append(translation.item(kv))
-        elif messages.is_coordination_key(kv.key):
+        elif key_layout.is_coordination_key(kv.key):
             report.reserved += 1
         elif kv.lease:
             report.leased += 1
@@ -131,7 +131,7 @@ class EtcdImport:
         if await log.restore(items):
             self.report.copied += len(items)
             return
-        existing = await self._target.range(prefix=key_prefix(messages.OBJECTS_PREFIX, name))
+        existing = await self._target.range(prefix=key_prefix(key_layout.OBJECTS_PREFIX, name))
         if {item[:2] for item in existing} == {item[:2] for item in items}:
             self.report.unchanged += len(items)
         else:

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate._util.files import check_links, explain_os_errors, is_root
 from quorate.admin.cluster_init import with_certificate, with_http
 from quorate.errors import UsageError
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from quorate.store.config.files import (
     CLUSTER_FILE,
     Listen,

@@ -15,7 +15,7 @@ from pathlib import Path
 from quorate._util.progress import OnProgress
 from quorate.admin.inbox import Inbox
 from quorate.kernel import NodeId
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.api.errors import Unavailable
 from quorate.store.replication.pbft import state_tree
 from quorate.store.replication.pbft.fetcher import Abandoned, Fetcher
@@ -87,7 +87,7 @@ async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:
 async def _fetch(link: QuorumConnection, digest: bytes, on_progress: OnProgress) -> InnerNode:
     heard_s = time.monotonic()
 
-    def on_piece(progress: messages.SnapshotTransfer) -> None:
+    def on_piece(progress: status_report.SnapshotTransfer) -> None:
         nonlocal heard_s
         heard_s = time.monotonic()
         on_progress("fetching the store", progress.copied_bytes, progress.total_bytes)

@@ -18,7 +18,7 @@ from quorate.admin.cluster_init import save_certificate, save_connection
 from quorate.admin.doctor.pbft import agreed
 from quorate.admin.member_change_files import authority_beside
 from quorate.errors import UsageError
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.api.errors import Unavailable, Unsupported
 from quorate.store.api.pbft.credentials import WINDOW
 from quorate.store.api.pbft.signatures import public_key
@@ -205,7 +205,7 @@ class Rekeying:
                 return
         # An emptied disk admits no client until it votes. A report needs the new key, too.
         for report in reports_in(await find_target(self._target).replicas()):
-            if report.node == self._node and report.role == messages.ReplicaRole.JOINING:
+            if report.node == self._node and report.role == status_report.ReplicaRole.JOINING:
                 raise Unavailable(
                     f"{self._node} has its new key, but was still joining at the timeout: "
                     f"{report.problem}"
@@ -243,7 +243,7 @@ class Rekeying:
             "checkpoint; run `quorate doctor`"
         )
 
-    def _checked(self, reports: list[messages.Report], point: int) -> int:
+    def _checked(self, reports: list[status_report.Report], point: int) -> int:
         """Return the replica's stable checkpoint if it is agreed and beyond `point`, or else 0."""
         mine = next((report for report in reports if report.node == self._node), None)
         if mine is None or mine.snapshot <= point:

@@ -16,7 +16,8 @@ from quorate.store.api.errors import (
     Unauthenticated,
     Unavailable,
 )
-from quorate.store.api.messages import Done, ErrorResponse, MemberAction, Reconfigure, Report
+from quorate.store.api.messages import Done, ErrorResponse, MemberAction, Reconfigure
+from quorate.store.api.status_report import Report
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target

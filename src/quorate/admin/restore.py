@@ -29,7 +29,8 @@ from quorate.server.folder_daemon import folder_config
 from quorate.store.api.auth_tokens import token_id
 from quorate.store.api.errors import Unavailable
 from quorate.store.api.folder_layout import LOCK_FILE
-from quorate.store.api.messages import LEASED_PREFIXES, RevokeToken
+from quorate.store.api.key_layout import LEASED_PREFIXES
+from quorate.store.api.messages import RevokeToken
 from quorate.store.api.pbft import size_limits
 from quorate.store.api.values import prefix_end
 from quorate.store.config.connection_string import ConnectionString

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate.errors import UsageError
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.errors import StoreRetired
 from quorate.store.api.values import prefix_end
 from quorate.store.transports.transport import ClientTransport
@@ -21,11 +21,11 @@ async def retire(transport: ClientTransport, timeout_s: float) -> None:
     # The test for locks and the retirement are one transaction. Suppose that worker A acquired a
     # lock between the two, with a ttl of a minute. A would rely on that lock until its next renewal
     # failed. The restored store does not know A, and would grant the same lock to B at once.
-    locks = messages.LOCKS_PREFIX
+    locks = key_layout.LOCKS_PREFIX
     no_locks = messages.Comparison(
         locks, messages.Target.VERSION, messages.Relation.EQUAL, 0, end=prefix_end(locks)
     )
-    transaction = messages.Txn([no_locks], [messages.Put(messages.RETIRED_KEY, b"")], [])
+    transaction = messages.Txn([no_locks], [messages.Put(key_layout.RETIRED_KEY, b"")], [])
     try:
         if not (await transport.write(transaction, timeout_s)).succeeded:
             raise UsageError(

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate._util.files import explain_os_errors
 from quorate.errors import UsageError
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import CredentialStatus
+from quorate.store.api.status_report import CredentialStatus
 from quorate.store.config.certificates import CA_FILE
 from quorate.store.config.files import (
     CLUSTER_FILE,

@@ -13,16 +13,10 @@ from quorate._util.type_preparation import prepared
 from quorate.admin.doctor.slowness import diagnose_slowness
 from quorate.errors import QuorateError
 from quorate.store.api.errors import RequestFailed, StoreRetired
-from quorate.store.api.messages import (
-    RETIRED_KEY,
-    Get,
-    MemberRole,
-    ReplicaRole,
-    Report,
-    SnapshotTransfer,
-    WhoAmI,
-)
+from quorate.store.api.key_layout import RETIRED_KEY
+from quorate.store.api.messages import Get, WhoAmI
 from quorate.store.api.name_patterns import NamePattern
+from quorate.store.api.status_report import MemberRole, ReplicaRole, Report, SnapshotTransfer
 from quorate.store.api.store_format import FORMAT
 from quorate.store.api.users import Identity
 from quorate.store.replication import foreign_replicas

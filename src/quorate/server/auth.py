@@ -16,7 +16,7 @@ from typing import Any, NamedTuple, Protocol
 
 import msgspec
 
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.auth_tokens import hash_token, token_id
 from quorate.store.api.errors import Code, ServiceError, Unauthenticated, error_for
 from quorate.store.api.pbft.signatures import require_cryptography
@@ -66,7 +66,7 @@ class Principal(msgspec.Struct, frozen=True):
         It is authenticated with the cluster's secret. Otherwise any client could connect to the
         leader and claim to be forwarding the requests of root.
         """
-        claim = messages.encode_body(("forwarded identity", self.token_hash, self.common_name))
+        claim = framing.encode_body(("forwarded identity", self.token_hash, self.common_name))
         proof = hmac.digest(secret.encode(), claim, "sha256")
         return messages.ForwardedIdentity(self.token_hash, self.common_name, proof)
 
@@ -193,7 +193,7 @@ class ClientAuthenticator:
             messages.CloseSession(),
         ]
         write = messages.Write(secrets.randbits(62) + 1, 1, 1, 0, commands)
-        server.write(requester, write, messages.encode_body(write), REPLICA)
+        server.write(requester, write, framing.encode_body(write), REPLICA)
 
     def log_denial(self, principal: Principal, error: ServiceError) -> None:
         """Log a failed login. A known user who merely lacks a permission is not logged."""

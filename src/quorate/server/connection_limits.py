@@ -16,7 +16,7 @@ from typing import Any, Protocol
 
 from quorate._util.scheduling import Scheduler
 from quorate._util.tasks import TaskSet
-from quorate.store.api import messages
+from quorate.store.api import status_report
 from quorate.store.replication.operator_events import OperatorEvents
 
 MEMORY_CHECK_BYTES = 16 << 20
@@ -225,4 +225,4 @@ class Connections:
 
     def warn(self, text: str) -> None:
         """Log a warning that clients can cause, at a bounded rate."""
-        self._events.warn(messages.EventKind.CLIENT, text)
+        self._events.warn(status_report.EventKind.CLIENT, text)

@@ -120,7 +120,7 @@ async def ask_to_make_way(folder: Path) -> None:
     """Ask the server to stop if it has an older release, and wait until it has done so."""
     import asyncio
 
-    from quorate.store.api import messages
+    from quorate.store.api import framing, messages
     from quorate.store.api.store_format import RELEASE
 
     reader = asyncio.StreamReader()
@@ -128,7 +128,7 @@ async def ask_to_make_way(folder: Path) -> None:
         async with asyncio.timeout(KILL_TIMEOUT_S):
             protocol = asyncio.StreamReaderProtocol(reader)
             with contextlib.closing(await local_sockets.connect(protocol, folder / SOCKET)) as link:
-                link.write(messages.encode(messages.Hello(release=RELEASE)))
+                link.write(framing.encode(messages.Hello(release=RELEASE)))
                 await reader.read()
 
 

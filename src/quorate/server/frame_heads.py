@@ -6,7 +6,7 @@ import msgspec
 
 from quorate._util.msgpack_scan import array_header, scan
 from quorate.errors import BadMessage
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 
 HEAD_BYTES = 64
 """Enough for the tag of any request, the numbers after it, and the length of a write's commands."""
@@ -28,8 +28,8 @@ def placeholder(head: bytes) -> messages.Request:
         case "w":
             (_, first, _, _), at = _numbers(head, 4)
             count, _ = array_header(head, at)
-            if count > messages.OPERATIONS_MAX:
-                raise BadMessage(f"write must have at most {messages.OPERATIONS_MAX:,} commands")
+            if count > limits.OPERATIONS_MAX:
+                raise BadMessage(f"write must have at most {limits.OPERATIONS_MAX:,} commands")
             return messages.Write(0, first, 0, 0, [messages.NoOp()] * count)
         case "q" | "d" | "g":
             return messages.Query(_numbers(head, 1)[0][0], [])

@@ -12,7 +12,8 @@ from quorate.recipes.state_machines.listing import key_after_object
 from quorate.recipes.state_machines.log import MachineKeys
 from quorate.server.conditions import OBJECT_CONDITIONS, ObjectUsage
 from quorate.store.api.items import Item
-from quorate.store.api.messages import OBJECTS_PREFIX, Range
+from quorate.store.api.key_layout import OBJECTS_PREFIX
+from quorate.store.api.messages import Range
 from quorate.store.api.values import prefix_end
 from quorate.store.state.keyspace import Keyspace
 

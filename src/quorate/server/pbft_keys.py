@@ -9,7 +9,7 @@ from pathlib import Path
 from quorate.errors import UsageError
 from quorate.protocols.byzantine.pbft.messages import Rekeyed
 from quorate.runtime import Node
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.api.pbft import signed_config
 from quorate.store.api.pbft.credentials import Keyring
 from quorate.store.config.files import Config, Members, load_members, save_config
@@ -76,7 +76,9 @@ class ReplicaKeys:
         return signed_config.signed_greeting(hello, self._config, self._keyring.members, binding)
 
     def _on_new_config(self, latest: Members) -> None:
-        self._events.record(messages.EventKind.MEMBERS, f"using the keys of epoch {latest.epoch}")
+        self._events.record(
+            status_report.EventKind.MEMBERS, f"using the keys of epoch {latest.epoch}"
+        )
         former = self._public_keys
         self._public_keys = latest.keys()
         replaced = sorted(
@@ -90,7 +92,7 @@ class ReplicaKeys:
             save_config(latest, self._file)
         except OSError as error:  # after a restart, any correct replica sends the keys again
             text = f"cannot save the new keys in {self._file}: {error.strerror}"
-            self._events.warn(messages.EventKind.DISK, text)
+            self._events.warn(status_report.EventKind.DISK, text)
         if self._is_replaced():
             self._on_replaced(self._replaced_error())
 

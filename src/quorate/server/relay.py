@@ -12,7 +12,7 @@ from typing import Any, cast
 
 from quorate._util.net import connect_tcp
 from quorate._util.tls import TlsLayer
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.config.addresses import Address
 
 
@@ -67,7 +67,7 @@ class _Upstream(_Forwarder):
         upstream = cast("asyncio.Transport", transport)
         on_lost = client.get_protocol().connection_lost
         client.set_protocol(_Forwarder(upstream, on_lost, self._on_client_data))
-        client.write(messages.encode(messages.Hello(relay=True)))
+        client.write(framing.encode(messages.Hello(relay=True)))
 
 
 async def relay(

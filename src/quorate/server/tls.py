@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from quorate._util import tls
 from quorate._util.files import check_links, read_file
 from quorate.errors import UsageError
-from quorate.store.api import messages
+from quorate.store.api import framing, messages, status_report
 from quorate.store.config.files import Tls
 from quorate.store.config.trust import CERTIFICATE_ERRORS, Trust, key_id, to_der
 from quorate.store.replication.audit_log import LoginPort
@@ -133,10 +133,10 @@ class ReplicaTls:
         """When the active certificate, or one in its chain, expires, as a Unix timestamp."""
         return self._contexts.expires.timestamp()
 
-    def status(self) -> messages.CredentialStatus:
+    def status(self) -> status_report.CredentialStatus:
         """Return the certificates that are active."""
         trust = self._contexts.trust
-        return messages.CredentialStatus(
+        return status_report.CredentialStatus(
             revoked=sorted(self._revoked),
             certificate=key_id(trust.chain[0]),
             issuer=trust.issuer_of(trust.chain[0]),
@@ -163,8 +163,8 @@ class ReplicaTls:
             LoginPort.CLIENT,
             on_error=on_error,
             on_secured=lambda _: on_secured(),
-            plaintext_reply=messages.encode(messages.Hello(tls_cas=offered)),
-            revoked_reply=messages.encode(messages.Hello(revoked=True)),
+            plaintext_reply=framing.encode(messages.Hello(tls_cas=offered)),
+            revoked_reply=framing.encode(messages.Hello(revoked=True)),
         )
 
     def secure_http_client(

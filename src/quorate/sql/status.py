@@ -20,7 +20,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
 from quorate.recipes.keys.prefix_snapshot import visible_snapshot
 from quorate.store.api.errors import ServiceError
-from quorate.store.api.messages import STATUS_PREFIX
+from quorate.store.api.key_layout import STATUS_PREFIX
 
 log = logging.getLogger("quorate")
 

@@ -13,7 +13,7 @@ import pytest
 from quorate.admin.doctor.cluster import diagnose
 from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.store.api.errors import IncompatibleVersion, Unavailable
-from quorate.store.api.messages import Report, ScrubStatus
+from quorate.store.api.status_report import Report, ScrubStatus
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
 from quorate.store.transports.replica_status import ReplicaStatus

@@ -21,8 +21,8 @@ from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.admin.store_admin import admin_of
 from quorate.server.metrics import ReplicaCollector
 from quorate.store.api.auth_tokens import new_token
-from quorate.store.api.messages import ReplicaRole, Report
 from quorate.store.api.pbft import credentials
+from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.config.files import Members, Replica
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.replica_status import ReplicaStatus

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from quorate.admin.doctor.slowness import diagnose_slowness
-from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.api.status_report import ReplicaRole, Report
 
 
 def report(node: str, **figures: Any) -> Report:

@@ -43,7 +43,7 @@ from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import MessageCodec
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.pbft import signed_config
 from quorate.store.api.pbft.credentials import client_name, node_credentials
 from quorate.store.config.addresses import address
@@ -271,9 +271,9 @@ class Attacker:
                 return self._begin_pbft(link, token)
             case Wire.CLIENT if target.protocol == "pbft":
                 hello = msgspec.msgpack.decode(link.receive_frame()[4:], type=messages.Hello)
-                link.send(messages.encode(signed_config.login(token, hello, link.binding())))
+                link.send(framing.encode(signed_config.login(token, hello, link.binding())))
             case Wire.CLIENT:
-                link.send(messages.encode(messages.Hello(token=token)))
+                link.send(framing.encode(messages.Hello(token=token)))
         return lambda attack: framed(REQUESTS.get(attack.shape, REQUESTS["gets"])(attack))
 
     def _begin_pbft(self, link: _Link, token: str) -> Callable[[Attack], bytes]:

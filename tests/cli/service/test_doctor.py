@@ -8,7 +8,7 @@ import pytest
 
 from quorate.admin.local_cluster import LocalCluster
 from quorate.cli import run
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from support.system.reports import wait_for_report
 
 

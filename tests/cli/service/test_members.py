@@ -18,7 +18,8 @@ from quorate.admin.local_cluster_configs import prepare
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import Done, Report
+from quorate.store.api.messages import Done
+from quorate.store.api.status_report import Report
 from quorate.store.config.files import Members, Replica, load_config, load_members, save_config
 from quorate.store.transports.native import admin
 from quorate.store.transports.native.dispatcher import Dispatcher

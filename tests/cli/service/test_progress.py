@@ -12,7 +12,7 @@ import pytest
 from quorate import Client
 from quorate._util import progress
 from quorate.cli import run as quorate
-from quorate.store.api.messages import ReplicaRole, Report, SnapshotTransfer
+from quorate.store.api.status_report import ReplicaRole, Report, SnapshotTransfer
 from quorate.store.state import cursor
 from quorate.store.transports.replica_status import ReplicaStatus
 

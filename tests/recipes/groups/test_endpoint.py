@@ -19,7 +19,7 @@ from quorate.recipes.groups.incarnation import Incarnation
 from quorate.recipes.groups.membership import RETRY_S
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.items import Change, KeyEvent
-from quorate.store.api.messages import BATCHES_FOLDER, VIEW_MARKER, batch_suffix
+from quorate.store.api.key_layout import BATCHES_FOLDER, VIEW_MARKER, batch_suffix
 from quorate.store.transports.watch import WatchBuffer
 from support.client.helpers import spy
 from support.recipes.object_faults import delayed

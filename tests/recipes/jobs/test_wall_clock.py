@@ -13,7 +13,7 @@ from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.jobs import wall_clock
 from quorate.recipes.jobs.wall_clock import WallClock
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api import messages
+from quorate.store.api import status_report
 from quorate.store.api.errors import Unavailable
 from quorate.store.transports.native import admin
 from support.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
@@ -24,7 +24,7 @@ from support.waiting import eventually
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
     clock = WallClock(core_of(AsyncClient(["host1", "host2", "host3"])))
-    report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
+    report = mock.Mock(spec=status_report.Report, clock=time.time() - 3600)
     for answer in (report, Unavailable("it is busy")):
         status = mock.AsyncMock(side_effect=[answer] * 3)
         with (
@@ -117,7 +117,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     open_ones = 0
     most = 0
 
-    async def status(*_: object, **__: object) -> messages.Report:
+    async def status(*_: object, **__: object) -> status_report.Report:
         nonlocal open_ones, most
         open_ones += 1
         most = max(most, open_ones)

@@ -7,7 +7,7 @@ import pytest
 
 import quorate
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api.messages import PROPOSALS_PREFIX
+from quorate.store.api.key_layout import PROPOSALS_PREFIX
 from support.client.helpers import spy
 from support.recipes.bank import Bank
 from support.recipes.objects import Site, on_site

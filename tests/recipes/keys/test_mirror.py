@@ -24,7 +24,7 @@ from quorate.recipes.keys import mirror
 from quorate.recipes.keys.core import TEST_STORE_VARIABLE
 from quorate.recipes.keys.mirror import CONFIRM_S, STALE_S, Decoder, open_mirror, restart_mirrors
 from quorate.recipes.keys.transaction import AsyncTransaction
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.errors import ServiceError, Unavailable
 from quorate.store.api.items import Change, Item, KeyEvent
 from quorate.store.api.values import decode
@@ -173,7 +173,7 @@ async def test_a_mirror_never_shows_a_part_of_a_transaction(world: World) -> Non
                 await asyncio.sleep(0.1)
 
     with (
-        mock.patch.object(messages, "PAGE_MAX", 2),
+        mock.patch.object(limits, "PAGE_MAX", 2),
         mock.patch.object(history, "HISTORY_MAX", 30),
         mock.patch.object(Decoder, "build", checked),
     ):

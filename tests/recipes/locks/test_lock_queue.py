@@ -24,7 +24,7 @@ from quorate.recipes.locks.lock_queue import (
     is_locked,
     list_queues,
 )
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.api.results import RangeResult
 from quorate.store.state import keyspace
@@ -40,14 +40,14 @@ from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 def frames() -> Iterator[list[tuple[type, int]]]:
     """The type and size of each frame that clients and replicas send to each other."""
     sent: list[tuple[type, int]] = []
-    encode = messages.encode
+    encode = framing.encode
 
     def record(message: Any) -> bytes:
         frame = encode(message)
         sent.append((type(message), len(frame)))
         return frame
 
-    with mock.patch.object(messages, "encode", record):
+    with mock.patch.object(framing, "encode", record):
         yield sent
 
 

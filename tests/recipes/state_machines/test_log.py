@@ -22,7 +22,8 @@ from quorate.recipes.state_machines.log import (
     decode_entry,
 )
 from quorate.store.api.items import Item
-from quorate.store.api.messages import IMPORT_MARKER_PATH, Put, Reserve
+from quorate.store.api.key_layout import IMPORT_MARKER_PATH
+from quorate.store.api.messages import Put, Reserve
 from quorate.store.state import transaction
 from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter

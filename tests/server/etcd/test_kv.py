@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate.server.etcd import kv_commands, proxy_sessions, range_reader
-from quorate.store.api import messages
+from quorate.store.api import limits
 from quorate.store.etcd import schema
 from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.grpc import GrpcError, StatusCode
@@ -100,7 +100,7 @@ async def test_a_large_response_is_whole_or_an_error(etcd: Etcd) -> None:
         refused(EtcdError.RESPONSE_TOO_LARGE),
     ):
         await etcd.keys()
-    with mock.patch.object(messages, "PAGE_BYTES", 150):
+    with mock.patch.object(limits, "PAGE_BYTES", 150):
         steps = [range_op(**EVERYTHING), put_op(b"d", prev_kv=True), range_op(**EVERYTHING)]
         before, put, after = (await etcd.call(Method.TXN, success=steps)).responses
         assert [len(kv.value) for kv in before.response_range.kvs] == [100] * 4
@@ -161,7 +161,7 @@ async def test_a_nested_transaction_is_one_revision(etcd: Etcd) -> None:
 @simulated()
 async def test_faulty_requests_get_the_errors_of_etcd_and_change_nothing(etcd: Etcd) -> None:
     deep = put_op(b"a")
-    for _ in range(messages.TRANSACTION_DEPTH_MAX):
+    for _ in range(limits.TRANSACTION_DEPTH_MAX):
         deep = txn_op(success=[deep])
     for refusal, steps in [
         (EtcdError.EMPTY_KEY, [put_op(b"")]),
@@ -175,7 +175,7 @@ async def test_faulty_requests_get_the_errors_of_etcd_and_change_nothing(etcd: E
         (EtcdError.DUPLICATE_KEY, [put_op(b"a"), txn_op(failure=[put_op(b"a")])]),
         (EtcdError.DUPLICATE_KEY, [put_op(b"b"), delete_op(key=b"a", range_end=b"c")]),
         (EtcdError.TOO_MANY_OPERATIONS, [range_op(key=b"a")] * 129),
-        (EtcdError.TOO_LARGE, [put_op(b"a", bytes(messages.VALUE_BYTES_MAX + 1))]),
+        (EtcdError.TOO_LARGE, [put_op(b"a", bytes(limits.VALUE_BYTES_MAX + 1))]),
         (EtcdError.TOO_DEEP, [deep]),
     ]:
         with refused(refusal):

@@ -13,7 +13,7 @@ import pytest
 
 from quorate import AsyncClient, LocalCluster
 from quorate.admin.store_admin import admin_of
-from quorate.store.api.messages import VALUE_BYTES_MAX
+from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.etcd import schema
 from quorate.store.etcd.grpc import StatusCode

@@ -24,7 +24,7 @@ from quorate.sql.two_phase.decision_log import CounterRecord, Decision, log_pref
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.sql.two_phase.ids import TransactionId
 from quorate.sql.two_phase.recovery import STUCK_S, Recovery
-from quorate.store.api.messages import STATUS_PREFIX
+from quorate.store.api.key_layout import STATUS_PREFIX
 from quorate.store.health.registry import HealthRegistry
 from support.servers.server import Database
 from support.sql.two_phase.accounts import Accounts, after

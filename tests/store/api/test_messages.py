@@ -8,13 +8,13 @@ from hypothesis import strategies as st
 
 from quorate import InvalidArgument
 from quorate.errors import BadMessage
-from quorate.store.api import messages
+from quorate.store.api import framing, key_layout, messages
 
 
 @given(st.lists(st.binary(max_size=20), max_size=6), st.data())
 def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObject) -> None:
-    stream = b"".join(len(body).to_bytes(messages.LENGTH_BYTES, "big") + body for body in bodies)
-    frames, found = messages.FrameReader(), []
+    stream = b"".join(len(body).to_bytes(framing.LENGTH_BYTES, "big") + body for body in bodies)
+    frames, found = framing.FrameReader(), []
     at = 0
     while at < len(stream):
         size = data.draw(st.integers(1, len(stream) - at))
@@ -25,9 +25,9 @@ def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObjec
 
 def test_a_frame_beyond_the_limit_is_rejected_before_or_after_its_body_arrives() -> None:
     with pytest.raises(BadMessage, match=r"4194304 .* 4294967295"):
-        messages.FrameReader().feed(b"\xff\xff\xff\xff")
+        framing.FrameReader().feed(b"\xff\xff\xff\xff")
     with pytest.raises(BadMessage, match="at most 2 bytes, got 3"):
-        messages.FrameReader(2).feed(b"\0\0\0\3abc")
+        framing.FrameReader(2).feed(b"\0\0\0\3abc")
 
 
 @pytest.mark.parametrize(
@@ -61,6 +61,6 @@ def test_the_parts_of_a_transaction_include_both_branches_at_any_depth() -> None
 @pytest.mark.parametrize("key", [b"a/writer", b"quorate/proposals/a/writer"])
 @pytest.mark.parametrize("reserve", [messages.Reserve.SHRINKING, messages.Reserve.COMPACTION])
 def test_only_the_keys_of_objects_may_use_a_reserve(key: bytes, reserve: messages.Reserve) -> None:
-    messages.validate(messages.Put(messages.OBJECTS_PREFIX + key, b"", reserve=reserve))
+    messages.validate(messages.Put(key_layout.OBJECTS_PREFIX + key, b"", reserve=reserve))
     with pytest.raises(InvalidArgument, match="a/writer"):
         messages.validate(messages.Txn([], [messages.Put(key, b"", reserve=reserve)]))

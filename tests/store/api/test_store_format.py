@@ -12,8 +12,8 @@ import pytest
 
 from quorate.errors import BadMessage
 from quorate.server import native
+from quorate.store.api import framing, limits, store_format
 from quorate.store.api import messages as m
-from quorate.store.api import store_format
 from quorate.store.api.errors import Code
 from quorate.store.api.store_format import FORMAT
 from quorate.store.state.log_entry import decode_entry
@@ -33,11 +33,11 @@ def responses_to(directory: Path, *requests: Any) -> tuple[list[Any], SecuredRep
         replica = await SecuredReplica(directory).start()
         link = native.NativeConnection(replica.handler, native.Connections(9, 1 << 30, mock.Mock()))
         link.connection_made(transport)
-        link.data_received(m.encode(m.Hello(token="the token of root")))
+        link.data_received(framing.encode(m.Hello(token="the token of root")))
         for request in requests:
             client = mock.Mock(received=[], closed=False)
             link.send = client.received.append
-            link.data_received(m.encode(request))
+            link.data_received(framing.encode(request))
             responses.append(await replica.answer(client))
         await replica.handler.stop()
         return replica
@@ -99,6 +99,6 @@ def test_a_newer_leader_writes_only_what_the_format_includes(
 
 
 def test_the_number_of_unknown_parts_in_a_request_is_limited() -> None:
-    store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * m.OPERATIONS_MAX)))
+    store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * limits.OPERATIONS_MAX)))
     with pytest.raises(BadMessage):
-        store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * (m.OPERATIONS_MAX + 1))))
+        store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * (limits.OPERATIONS_MAX + 1))))

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages, status_report
 from quorate.store.api.users import ROOT_USER
 from quorate.store.replication.audit_log import WINDOW_S, AuditLog, LoginPort, Origin
 from quorate.store.state.audited_changes import LeaseRevoked
@@ -15,7 +15,7 @@ from support.store.audit_events import AuditEvents
 from support.store.fakes import config_of, paxos_replicator
 from support.virtual_time import in_virtual_time
 
-LOCK_KEY = messages.LOCKS_PREFIX + b"shop/1"
+LOCK_KEY = key_layout.LOCKS_PREFIX + b"shop/1"
 
 
 @pytest.mark.parametrize(
@@ -45,7 +45,7 @@ async def test_a_failed_login_is_an_event_for_operators_and_for_auditors(
 ) -> None:
     replicator, _ = paxos_replicator(config_of())
     replicator.log_failed_login(LoginPort.CLIENT, Origin(address="10.0.0.9"), "unknown token")
-    assert replicator.events.count(messages.EventKind.LOGIN) == 1
+    assert replicator.events.count(status_report.EventKind.LOGIN) == 1
     assert len(audit_events.find("login.rejected", address="10.0.0.9")) == 1
 
 

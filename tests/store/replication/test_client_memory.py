@@ -11,6 +11,7 @@ import pytest
 
 from quorate import Code
 from quorate.runtime.wal import SPARE_BYTES
+from quorate.store.api import limits
 from quorate.store.api import messages as m
 from quorate.store.replication import client_memory, watchers
 from quorate.store.replication.client_memory import RESERVE_BYTES, Charges, ClientMemory
@@ -104,7 +105,7 @@ def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> No
 def test_one_user_fills_only_its_share_of_the_queue_of_writes(tmp_path: Path) -> None:
     async def main() -> None:
         replica, _, bob = await with_users(tmp_path)
-        put = m.Put(b"a", bytes(m.VALUE_BYTES_MAX))
+        put = m.Put(b"a", bytes(limits.VALUE_BYTES_MAX))
         clients = [replica.send(ROOT, replica.batch(put)) for _ in range(20)]
         assert errors_of(*clients) == {Code.OVERLOADED}
         assert (await replica.write(bob, m.Grant(1_000))).succeeded
@@ -118,7 +119,7 @@ def test_the_largest_write_gets_an_entry_that_fits_the_spare_space_of_the_log(
 ) -> None:
     async def main() -> None:
         replica, _, _ = await with_users(tmp_path)
-        most = bytes(m.VALUE_BYTES_MAX)
+        most = bytes(limits.VALUE_BYTES_MAX)
         with mock.patch.object(Proposals, "_propose") as propose:
             replica.send(ROOT, replica.batch(m.Put(b"a", bytes(1_000_000))))
             swap = m.compare_and_set(b"a", most, most)
@@ -141,7 +142,7 @@ class SlowClient(FakeClient):
 def test_a_stalled_watch_keeps_no_value_that_the_history_has_dropped() -> None:
     async def main() -> None:
         store = opened()
-        puts = [m.Put(b"%d" % number, bytes(m.VALUE_BYTES_MAX)) for number in range(6)]
+        puts = [m.Put(b"%d" % number, bytes(limits.VALUE_BYTES_MAX)) for number in range(6)]
         write(store, 2, *puts, m.SetLimits(quota_bytes=1 << 19, history_changes=2))
         memory = ClientMemory(store)
         table = Watchers(store, memory)

@@ -1,6 +1,7 @@
 """Held changes are merged, are bounded, and precede the next message."""
 
-from quorate.store.api.messages import Changes, Progress, encode
+from quorate.store.api.framing import encode
+from quorate.store.api.messages import Changes, Progress
 from quorate.store.replication.held_changes import EVENT_BYTES, HELD_BYTES_MAX, HeldChanges
 
 PROGRESS = Progress(9, 1)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.store.api.messages import KEY_BYTES_MAX
+from quorate.store.api.limits import KEY_BYTES_MAX
 from quorate.store.replication.interval_index import IndexedRange, RangeIndex
 
 KEYS = [b"", b"a", b"a\0", b"aa", b"ab", b"b", b"ba", b"c", b"\xff", b"\xff\xff"]

@@ -14,7 +14,7 @@ import pytest
 
 from quorate.kernel import Ballot, Message
 from quorate.protocols.paxos.multi_paxos import Truncate, Vote
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.disk_space import DiskQuota
 from quorate.store.replication.log_compaction import (

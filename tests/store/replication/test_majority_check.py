@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, MembersChanged, value_of
-from quorate.store.api.messages import MemberRole
+from quorate.store.api.status_report import MemberRole
 from quorate.store.replication.majority_check import (
     INTERVAL_S,
     SLOTS_KEPT,

@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.operator_events import BURST, INTERVAL_S, OperatorEvents
 from quorate.store.transports.native.admin import status

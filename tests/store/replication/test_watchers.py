@@ -16,7 +16,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate import Change, Code, Compacted
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.messages import NO_REVISION, Delete, Progress, Put, QueueWatch, Txn, Watch
 from quorate.store.replication import read_responder, watchers
 from quorate.store.replication.client_memory import ClientMemory, memory_of
@@ -147,7 +147,7 @@ async def test_whole_revisions_arrive_once_whatever_the_connection_does(steps: l
     client = Client(leader, room=3)
     watch = client.watch(b"a", b"b", resync=False)
     expected = []
-    with mock.patch.object(messages, "PAGE_MAX", 2):
+    with mock.patch.object(limits, "PAGE_MAX", 2):
         for step in steps:
             if step in ("small", "large"):
                 operations = puts(1 if step == "small" else 11, b"a")
@@ -178,7 +178,7 @@ async def test_progress_that_overtakes_a_backlog_does_not_apply_to_it() -> None:
     leader = Leader()
     client = Client(leader, room=100)
     watch = client.watch()
-    with mock.patch.object(messages, "PAGE_MAX", 2):
+    with mock.patch.object(limits, "PAGE_MAX", 2):
         leader.apply(Txn([], [*puts(3)]))
         leader.apply(Put(b"late", b""))
         leader.watchers._report_progress()
@@ -280,7 +280,7 @@ async def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later
 @in_loop
 async def test_previous_items_come_on_request_and_count_towards_a_page() -> None:
     leader = Leader()
-    value = bytes(messages.VALUE_BYTES_MAX)
+    value = bytes(limits.VALUE_BYTES_MAX)
     for put in puts(20):
         leader.apply(Put(put.key, value))
     client = Client(leader, room=100)
@@ -289,7 +289,7 @@ async def test_previous_items_come_on_request_and_count_towards_a_page() -> None
     leader.apply(Delete(b"", b""))
     for _ in range(2):
         leader.watchers._catch_up()
-    assert max(len(messages.encode(page)) for page in client.unread) < messages.FRAME_BYTES_MAX
+    assert max(len(framing.encode(page)) for page in client.unread) < limits.FRAME_BYTES_MAX
     client.catch_up()
     assert [event.previous for event in (await plain.next()).events] == [None] * 20
     events = (await detailed.next()).events
@@ -304,7 +304,7 @@ async def test_a_large_store_is_sent_as_fast_as_a_client_reads() -> None:
     leader = Leader()
     leader.apply(*puts(2_000))
     client = Client(leader)
-    with mock.patch.object(messages, "PAGE_BYTES", 1_000):
+    with mock.patch.object(limits, "PAGE_BYTES", 1_000):
         watch = client.watch(since=messages.NO_REVISION)
         leader.apply(*(Put(key, b"new") for key in (b"00001", b"01500", b"05000")))
         leader.watchers._catch_up()
@@ -423,7 +423,7 @@ STORE_ID = 7
 
 @pytest.fixture
 def one_change_in_each_page(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(messages, "PAGE_MAX", 1)
+    monkeypatch.setattr(limits, "PAGE_MAX", 1)
 
 
 class CongestedClient(FakeClient):

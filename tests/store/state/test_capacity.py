@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from quorate import Code
-from quorate.store.api.messages import STORE_BYTES_MAX, Delete, Info, Put, SetLimits
+from quorate.store.api.limits import STORE_BYTES_MAX
+from quorate.store.api.messages import Delete, Info, Put, SetLimits
 from quorate.store.state.capacity import capacity_of
 from quorate.store.state.log_entry import EntryKind, Stamp, decode_entry, encode_entry
 from quorate.store.state.rules import CAPACITY_BYTES_MIN, HISTORY_BYTES_MAX

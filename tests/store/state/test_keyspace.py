@@ -9,13 +9,8 @@ from unittest import mock
 import pytest
 
 from quorate.store.api.items import Item
-from quorate.store.api.messages import (
-    PAGE_BYTES,
-    PAGE_MAX,
-    Delete,
-    Put,
-    Range,
-)
+from quorate.store.api.limits import PAGE_BYTES, PAGE_MAX
+from quorate.store.api.messages import Delete, Put, Range
 from quorate.store.state import history
 from quorate.store.state.keyspace import Keyspace
 from support.store.state.machines import keys, opened, page, paged, reloaded, run, store_of, write

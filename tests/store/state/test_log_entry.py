@@ -6,7 +6,8 @@ import msgspec
 import pytest
 
 from quorate.errors import StorageError
-from quorate.store.api.messages import OpenSession, Write, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import OpenSession, Write
 from quorate.store.state.log_entry import Entry, EntryKind, Stamp, decode_entry, encode_entry
 
 

@@ -6,6 +6,7 @@ import pytest
 
 from quorate import InvalidArgument, PermissionDenied, Role
 from quorate.recipes.keys.names import key_prefix
+from quorate.store.api import key_layout
 from quorate.store.api import messages as m
 from quorate.store.api.users import Identity
 from quorate.store.state.permissions import Permissions
@@ -27,22 +28,22 @@ def test_personalizing_changes_nothing_but_the_user_in_whoami() -> None:
 
 def test_a_backup_needs_the_admin_role_or_its_own_permission() -> None:
     Permissions(Identity("root", admin=True)).check(m.ReadSnapshot())
-    Permissions(Identity("backup", read=(m.BACKUP_PERMISSION,))).check(m.ReadSnapshot())
+    Permissions(Identity("backup", read=(key_layout.BACKUP_PERMISSION,))).check(m.ReadSnapshot())
     with pytest.raises(PermissionDenied):
         Permissions(Identity("reader", read=(b"*",))).check(m.ReadSnapshot())
 
 
 def test_a_member_of_a_group_may_send_only_as_the_member_whose_lease_it_uses() -> None:
     member = Permissions(Identity("alice", lock=("chat",)))
-    group, suffix = m.GROUPS_PREFIX + b"chat/", m.batch_suffix(7)
+    group, suffix = key_layout.GROUPS_PREFIX + b"chat/", key_layout.batch_suffix(7)
     member.check(m.Put(group + suffix, b"", lease=7))
-    member.check(m.Put(group + m.VIEW_MARKER, b"", keep_lease=True))
+    member.check(m.Put(group + key_layout.VIEW_MARKER, b"", keep_lease=True))
     for key, lease in (
-        (m.GROUPS_PREFIX + b"other/" + m.VIEW_MARKER, 7),
-        (group + b"0/" + m.VIEW_MARKER, 7),
+        (key_layout.GROUPS_PREFIX + b"other/" + key_layout.VIEW_MARKER, 7),
+        (group + b"0/" + key_layout.VIEW_MARKER, 7),
         (group + suffix, 8),
-        (m.GROUPS_PREFIX + b"other/" + suffix, 7),
-        (m.LOCKS_PREFIX + b"chat/" + suffix, 7),
+        (key_layout.GROUPS_PREFIX + b"other/" + suffix, 7),
+        (key_layout.LOCKS_PREFIX + b"chat/" + suffix, 7),
     ):
         with pytest.raises(PermissionDenied):
             member.check(m.Put(key, b"", lease=lease))
@@ -82,8 +83,8 @@ def test_a_pattern_means_the_same_for_each_permission(pattern: str, matches: lis
     writer = Identity("ada", write=(pattern.encode(),))
     locker = Identity("ada", lock=(pattern,))
     for name in NAMES:
-        head = key_prefix(m.OBJECTS_PREFIX, name) + m.OBJECT_HEAD_PATH
-        queue = key_prefix(m.LOCKS_PREFIX, name)
+        head = key_prefix(key_layout.OBJECTS_PREFIX, name) + key_layout.OBJECT_HEAD_PATH
+        queue = key_prefix(key_layout.LOCKS_PREFIX, name)
         assert {
             is_permitted(reader, m.Get(name.encode())),
             is_permitted(reader, m.Get(head)),
@@ -101,7 +102,7 @@ def test_a_malformed_pattern_is_rejected(pattern: str) -> None:
             m.validate(m.SetRole(role))
 
 
-@pytest.mark.parametrize("kind", m.NAMED_PREFIXES)
+@pytest.mark.parametrize("kind", key_layout.NAMED_PREFIXES)
 def test_a_short_prefix_does_not_open_the_reserved_keys(kind: bytes) -> None:
     key = key_prefix(kind, "bank") + b"state"
     for pattern in b"q*", b"quorate*":
@@ -137,7 +138,7 @@ def test_an_administrator_gets_the_space_of_any_prefix() -> None:
 
 
 def test_the_lock_permission_allows_a_put_only_if_the_key_already_has_its_lease() -> None:
-    locker, key = Identity("ada", lock=("a",)), m.LOCKS_PREFIX + b"a/0"
+    locker, key = Identity("ada", lock=("a",)), key_layout.LOCKS_PREFIX + b"a/0"
     publish = m.replace_leased_value(key, 7, b"")
     assert is_permitted(locker, publish)
     assert not is_permitted(locker, m.Txn([], publish.success))
@@ -146,4 +147,4 @@ def test_the_lock_permission_allows_a_put_only_if_the_key_already_has_its_lease(
 
 @pytest.mark.parametrize("user", [Identity("ada", read=(b"*",)), Identity("ada", write=(b"*",))])
 def test_publishing_needs_the_lock_permission(user: Identity) -> None:
-    assert not is_permitted(user, m.replace_leased_value(m.LOCKS_PREFIX + b"a/0", 7, b""))
+    assert not is_permitted(user, m.replace_leased_value(key_layout.LOCKS_PREFIX + b"a/0", 7, b""))

@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate import Code, RequestFailed
+from quorate.store.api import key_layout, limits
 from quorate.store.api import messages as m
 from quorate.store.api.users import Role, User
 from quorate.store.replication.pbft import state_tree
@@ -94,8 +95,12 @@ def test_objects_decisions_and_messages_do_not_use_the_reserve_for_locks() -> No
     store = Store()
     lease = store.run("alice", m.Grant(DAY_MS)).lease
     assert store.run("alice", m.Put(b"a", LARGE)).succeeded
-    group = m.GROUPS_PREFIX + b"chat/"
-    for key in m.OBJECTS_PREFIX + b"a", m.PROPOSALS_PREFIX + b"a", group + m.batch_suffix(lease):
+    group = key_layout.GROUPS_PREFIX + b"chat/"
+    for key in (
+        key_layout.OBJECTS_PREFIX + b"a",
+        key_layout.PROPOSALS_PREFIX + b"a",
+        group + key_layout.batch_suffix(lease),
+    ):
         assert store.run("alice", m.Put(key, b"", lease)) is Code.QUOTA_EXCEEDED
     assert store.run("alice", m.Put(group + b"member", b"", lease)).succeeded
 
@@ -228,9 +233,9 @@ def test_no_part_of_a_snapshot_outgrows_a_frame() -> None:
         tree.install(state_tree.tree_of(*snapshot))
     header, chunks = state_tree.snapshot_of(tree.tree)
     of_tree = [state_machine.encode(part) for part in (header, *chunks)]
-    assert max(map(len, encoded(machine) + of_tree)) < m.FRAME_BYTES_MAX // 4
+    assert max(map(len, encoded(machine) + of_tree)) < limits.FRAME_BYTES_MAX // 4
     records = state_tree.difference(state_tree.EMPTY, tree.tree)
-    assert max(len(it.piece()) for _, _, it in records if it) < m.FRAME_BYTES_MAX // 4
+    assert max(len(it.piece()) for _, _, it in records if it) < limits.FRAME_BYTES_MAX // 4
     assert encoded(reloaded(machine)) == encoded(machine)
     assert tree.refresh().digest == state_tree.tree_of(*state_tree.snapshot_of(tree.tree)).digest
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from quorate import Code, Item
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.messages import (
     Comparison,
     Delete,
@@ -96,7 +96,7 @@ def test_previous_items_are_returned_only_on_request() -> None:
 def test_a_result_says_when_it_had_no_room_for_items(
     first: Range | Delete, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(messages, "PAGE_BYTES", 2 * (RESULT_ITEM_BYTES + 1 + 100))
+    monkeypatch.setattr(limits, "PAGE_BYTES", 2 * (RESULT_ITEM_BYTES + 1 + 100))
     assert not run(store_of(4), Txn([], [first])).truncated
     reading = run(store_of(4), Txn([], [first, Range(b"2", b"", limit=1)]))
     assert (reading.truncated, reading.results[1].items) == (True, ())

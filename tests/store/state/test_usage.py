@@ -7,13 +7,14 @@ from typing import Any
 import pytest
 
 from quorate import Code
+from quorate.store.api import limits
 from quorate.store.api import messages as m
 from quorate.store.api.users import LeaseInfo
 from support.store.state.machines import advance, run, with_users
 
 
 def test_usage_is_listed_in_pages_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(m, "LISTED_PAGE_MAX", 2)
+    monkeypatch.setattr(limits, "LISTED_PAGE_MAX", 2)
     pages: list[Any] = [with_users().read(m.ListUsage(after)) for after in (None, "alice")]
     assert [[it.user for it in page] for page in pages] == [["", "alice"], ["bob", "root"]]
 
@@ -30,7 +31,7 @@ def test_leases_are_described_by_user_and_after_an_id() -> None:
 
 
 def test_the_ids_of_leases_are_listed_up_to_a_limit(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(m, "LISTED_LEASES_MAX", 2)
+    monkeypatch.setattr(limits, "LISTED_LEASES_MAX", 2)
     store = with_users()
     run(store, m.Grant(200), m.Grant(100))
     assert store.read(m.ListLeases()) == [2, 1]

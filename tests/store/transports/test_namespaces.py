@@ -18,7 +18,7 @@ from quorate import (
     PermissionDenied,
     UsageError,
 )
-from quorate.store.api import messages
+from quorate.store.api import key_layout, limits
 from quorate.store.api.errors import outcome_of
 from quorate.store.api.items import Item
 from quorate.store.api.results import WriteResult
@@ -47,7 +47,7 @@ def test_a_range_covers_the_same_keys_and_none_of_another_namespace(
 
 
 def test_each_namespace_has_its_own_decision_logs() -> None:
-    kind = messages.DECISION_LOG_PREFIX
+    kind = key_layout.DECISION_LOG_PREFIX
     assert KeyMapping("billing").to_store(kind + b"a/1.2") == kind + b"billing%2Fa/1.2"
 
 
@@ -112,7 +112,7 @@ async def test_a_role_can_be_limited_to_a_namespace(world: World) -> None:
         assert [item.key for item in await client.range()] == [b"a"]
         assert [job.name for job in await client.jobs.list()] == ["cleanup"]
         with pytest.raises(InvalidArgument):
-            await client.put("x" * messages.KEY_BYTES_MAX, "")
+            await client.put("x" * limits.KEY_BYTES_MAX, "")
     for namespace in ("", "billing2"):
         async with AsyncClient(where, namespace=namespace) as other:
             with pytest.raises(PermissionDenied):

@@ -7,7 +7,13 @@ from typing import Any
 import msgspec
 from msgspec import inspect
 
-from quorate.store.api.messages import EventKind, OperatorEvent, ReplicaRole, Report, ScrubStatus
+from quorate.store.api.status_report import (
+    EventKind,
+    OperatorEvent,
+    ReplicaRole,
+    Report,
+    ScrubStatus,
+)
 from quorate.store.api.users import Token
 from quorate.store.config.files import Members, Replica
 from quorate.store.transports import untrusted_status

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import quorate
-from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in
 from support.compatibility.next_release import NEXT_FORMAT, Release

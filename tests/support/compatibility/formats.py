@@ -33,7 +33,7 @@ from quorate.sql.outbox.timing import Repetition
 from quorate.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.sql.two_phase import decision_log
 from quorate.sql.two_phase.ids import TransactionId, key_id
-from quorate.store.api import attachment, messages, users
+from quorate.store.api import attachment, framing, key_layout, messages, users
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.items import Item
 from quorate.store.api.pbft import credentials, signed_config
@@ -100,12 +100,12 @@ def client_frames(union: Any) -> Format:
     """The frames of one direction between a client and a replica."""
 
     def body_of(frame: bytes) -> bytes:
-        [body] = messages.FrameReader().feed(frame)
+        [body] = framing.FrameReader().feed(frame)
         return body
 
     return Format(
         typing.get_args(union),
-        messages.encode,
+        framing.encode,
         lambda frame: msgspec.msgpack.decode(body_of(frame), type=union),
         lambda frame: msgspec.msgpack.decode(body_of(frame)),
     )
@@ -248,7 +248,7 @@ def derived_values() -> dict[str, Any]:
         "key of a status": status_key(OutboxStatus("an outbox")),
         "fingerprints of items": [fingerprint(item) for item in (None, b"1", b"1" * 16)],
         "names of embedded replicas": [node_name(at) for at in ("n1", "n1:7002", "[::1]:7001")],
-        "key of a retired store": messages.RETIRED_KEY,
+        "key of a retired store": key_layout.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
         "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,
     }

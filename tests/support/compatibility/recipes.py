@@ -20,7 +20,7 @@ import quorate
 from quorate.recipes.objects.offline.journal import DATABASE_FILE
 from quorate.recipes.state_machines import snapshotter
 from quorate.sql import FileDirectory
-from quorate.store.api import messages
+from quorate.store.api import key_layout
 from support.recipes.bank import Counter as Visits
 
 UNREACHABLE = "127.0.0.1:1"
@@ -124,7 +124,7 @@ def record_object(client: quorate.Client, directory: Path) -> dict[str, Any]:
     ):
         shop.call_tentative(Shop.sell, "tea")
         tentative = shop.read_tentative(Shop.summary)
-    items = [item for prefix in messages.DATA_PREFIXES for item in client.range(prefix=prefix)]
+    items = [item for prefix in key_layout.DATA_PREFIXES for item in client.range(prefix=prefix)]
     items.sort(key=lambda item: item.mod_revision)
     with contextlib.closing(sqlite3.connect(directory / DATABASE_FILE)) as database:
         return {
@@ -143,7 +143,7 @@ def group_keys(client: quorate.Client) -> dict[str, str]:
             item.key.decode()
             .replace(f"{item.create_revision:016x}", "REVISION")
             .replace(f"{item.lease:x}", "LEASE"): item.value.hex()
-            for item in client.range(prefix=messages.GROUPS_PREFIX)
+            for item in client.range(prefix=key_layout.GROUPS_PREFIX)
         }
 
 

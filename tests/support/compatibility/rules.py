@@ -7,7 +7,7 @@ from functools import partial
 from itertools import count
 
 from quorate import Code
-from quorate.store.api import messages, results
+from quorate.store.api import limits, results
 from quorate.store.api.messages import Delete, OpenSession, Put, Reserve, SetLimits, Write
 from quorate.store.api.pbft import size_limits
 from quorate.store.replication.pbft import execution
@@ -24,7 +24,7 @@ REQUEST_LIMITS = (
 
 def numbers() -> dict[str, float]:
     """The numbers themselves, because some take effect only in a store of gigabytes."""
-    found = {f"messages.{name}": getattr(messages, name) for name in REQUEST_LIMITS}
+    found = {f"messages.{name}": getattr(limits, name) for name in REQUEST_LIMITS}
     for prefix, module in ("", rules), ("pbft.", size_limits), ("pbft.", execution):
         found |= {prefix + name: it for name, it in vars(module).items() if type(it) is int}
     return found | {"LOW_SPACE_SHARE": results.LOW_SPACE_SHARE}
@@ -59,22 +59,22 @@ def sessions() -> list[int]:
 def history() -> list[int]:
     """The oldest revision that a transaction can read, under each of the two limits."""
     oldest = []
-    for limits in SetLimits(history_changes=100), SetLimits(history_bytes=50_000):
+    for command in SetLimits(history_changes=100), SetLimits(history_bytes=50_000):
         store = StateMachine()
-        run(store, limits, *[Put(b"key", bytes(100))] * 500)
+        run(store, command, *[Put(b"key", bytes(100))] * 500)
         oldest.append(store.keyspace.history.compacted)
     return oldest
 
 
 def capacity() -> list[int | None]:
     """The quotas of the store and of a user, and the reserve, for replicas of several sizes."""
-    limits: list[int | None] = []
+    found: list[int | None] = []
     for memory_bytes in 64 << 20, 256 << 20, 1 << 30, 64 << 30:
         store = with_users()
         store.set_memory_limits({"n1": memory_bytes})
         quota = store.active_quota_bytes
-        limits += quota, store.quota_of("alice"), quotas.compaction_reserve(quota, quota)
-    return limits
+        found += quota, store.quota_of("alice"), quotas.compaction_reserve(quota, quota)
+    return found
 
 
 def work() -> int:

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate.kernel import Message, NodeId
 from quorate.protocols.byzantine.pbft.messages import Executed, Ordered
 from quorate.protocols.byzantine.pbft.state import Operation, Stamp
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.errors import Code
 from quorate.store.api.pbft.credentials import Responses, client_name
@@ -88,7 +88,7 @@ class LoneReplica:
 
     def request(self, *requests: Any, client: NodeId = ROOT, stamp: Stamp | None = None) -> Any:
         """Execute an operation with these requests, and return their responses."""
-        self.order(Operation(client, 1, messages.encode_body(requests)), stamp=stamp)
+        self.order(Operation(client, 1, framing.encode_body(requests)), stamp=stamp)
         [result] = self.submitted(Executed)[-1].results
         return msgspec.msgpack.decode(result, type=Responses)
 

@@ -14,7 +14,7 @@ from unittest import mock
 
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in, status
 from quorate.store.transports.native.connection import Link

@@ -7,12 +7,8 @@ import itertools
 from collections.abc import Callable
 
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import (
-    Done,
-    MemberAction,
-    Reconfigure,
-    Report,
-)
+from quorate.store.api.messages import Done, MemberAction, Reconfigure
+from quorate.store.api.status_report import Report
 from quorate.store.config.files import Members, Replica
 from quorate.store.transports.native.admin import send_request
 from support.simulator import World

@@ -6,7 +6,8 @@ import asyncio
 
 from quorate import LocalCluster
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import Report, Status
+from quorate.store.api.messages import Status
+from quorate.store.api.status_report import Report
 from quorate.store.config.connection_string import Credentials
 from quorate.store.transports.native.admin import send_request
 from support.waiting import HANG_S, wait_until

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from quorate.store.transports.native.admin import STATUS_TIMEOUT_S, collect_reports
 from support.waiting import eventually
 

@@ -11,7 +11,6 @@ from typing import Any
 from unittest import mock
 
 from quorate.server.etcd import kv_commands
-from quorate.store.api import messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.replication import log_compaction
 from quorate.store.state import history, keyspace
@@ -47,7 +46,7 @@ def limits(world: World) -> Iterator[None]:
         mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
         mock.patch.object(history, "HISTORY_MAX", changes),
         mock.patch.object(followers, "BUSY_QUERIES", busy_queries),
-        mock.patch.object(messages, "PAGE_MAX", 4),
+        mock.patch("quorate.store.api.limits.PAGE_MAX", 4),
         mock.patch.object(keyspace, "PAGE_MAX", 4),
     ):
         yield

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from quorate.admin.dashboard.health import Examiner, health_of
 from quorate.client.async_client import AsyncClient, core_of
-from quorate.store.api.messages import Latency, MemberRole, Report
+from quorate.store.api.status_report import Latency, MemberRole, Report
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in

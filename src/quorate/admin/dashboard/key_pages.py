@@ -10,7 +10,7 @@ from urllib.parse import quote, unquote_to_bytes
 from quorate._util.escaping import LAYOUT, escaped_bytes
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.items import Item
-from quorate.store.api.messages import RESERVED_PREFIX
+from quorate.store.api.key_layout import RESERVED_PREFIX
 from quorate.store.api.name_patterns import NamePattern
 from quorate.store.api.permitted_keys import AFTER_ALL_KEYS, PermittedKeys, Span, span_of
 from quorate.store.api.users import Identity

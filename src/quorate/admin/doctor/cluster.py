@@ -11,7 +11,7 @@ from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.admin.doctor.slowness import diagnose_slowness
 from quorate.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
 from quorate.store.api.errors import IncompatibleVersion, TlsError
-from quorate.store.api.messages import MemberRole, ReplicaRole, Report
+from quorate.store.api.status_report import MemberRole, ReplicaRole, Report
 from quorate.store.config.addresses import is_path
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.replication import foreign_replicas

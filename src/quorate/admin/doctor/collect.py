@@ -10,7 +10,8 @@ from quorate.admin.doctor.cluster import diagnose, diagnose_connection
 from quorate.admin.doctor.findings import Examination, Finding, FindingCode
 from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.store.api.errors import RequestFailed
-from quorate.store.api.messages import MONITORING_ID_MIN, Info, Query, Range, Report, Status
+from quorate.store.api.messages import MONITORING_ID_MIN, Info, Query, Range, Status
+from quorate.store.api.status_report import Report
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.transports.native.admin import (
     STATUS_TIMEOUT_S,

@@ -22,7 +22,7 @@ from quorate.admin.doctor.cluster import (
 )
 from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.store.api.errors import TlsError, Unauthenticated
-from quorate.store.api.messages import ReplicaRole, Report
+from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.config.files import Members
 from quorate.store.replication import foreign_replicas
 from quorate.store.transports.native.admin import reports_in

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from quorate.admin.doctor.findings import Finding, FindingCode
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 
 SLOW_SYNC_S = 0.05
 """Even a rotating disk takes less than this for an fsync."""

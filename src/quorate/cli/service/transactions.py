@@ -26,7 +26,7 @@ from quorate.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId
 from quorate.sql.two_phase.participant import AnyParticipant
 from quorate.sql.two_phase.recovery import Outcome, PreparedBranch
-from quorate.store.api.messages import STATUS_PREFIX
+from quorate.store.api.key_layout import STATUS_PREFIX
 from quorate.store.config.files import DEFAULT_FOLDER
 
 CANNOT_RESOLVE = 1

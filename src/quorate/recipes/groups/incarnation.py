@@ -12,7 +12,7 @@ from quorate.recipes.groups.events import GroupMember, GroupView
 from quorate.recipes.groups.membership import decode_infos, members_end, rewrite_view_marker
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lease import LeasedKey
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.errors import Compacted, ServiceError, WrongStore
 from quorate.store.api.items import Change, Item
 from quorate.store.api.messages import Comparison, Relation, Target
@@ -47,7 +47,7 @@ class Incarnation:
         self._prefix = prefix
         self._store_id = 0
         self._revision = 0  # up to which all changes of the group's keys have been seen
-        self._view_marker = prefix + messages.VIEW_MARKER
+        self._view_marker = prefix + key_layout.VIEW_MARKER
         self._may_lack_view_marker = asyncio.Event()
         self._members: dict[bytes, GroupMember] = {}  # by key, oldest first
         self._senders: dict[bytes, bytes] = {}  # each member's key, by the key of its batches
@@ -195,4 +195,4 @@ class Incarnation:
         )
 
     def _batch_key(self, lease: int) -> bytes:
-        return self._prefix + messages.batch_suffix(lease)
+        return self._prefix + key_layout.batch_suffix(lease)

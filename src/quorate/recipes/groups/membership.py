@@ -18,16 +18,8 @@ from quorate.recipes.keys.lease import LeasedKey
 from quorate.recipes.keys.names import key_prefix
 from quorate.store.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
 from quorate.store.api.items import Item
-from quorate.store.api.messages import (
-    BATCHES_FOLDER,
-    GROUPS_PREFIX,
-    VIEW_MARKER,
-    Comparison,
-    Put,
-    Relation,
-    Target,
-    Txn,
-)
+from quorate.store.api.key_layout import BATCHES_FOLDER, GROUPS_PREFIX, VIEW_MARKER
+from quorate.store.api.messages import Comparison, Put, Relation, Target, Txn
 
 if TYPE_CHECKING:
     from quorate.recipes.codec import Codec

@@ -25,7 +25,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix
 from quorate.store.api.errors import OutcomeUnknown, Overloaded, Unavailable
 from quorate.store.api.items import Item
-from quorate.store.api.messages import JOBS_PREFIX, RUNS_PREFIX
+from quorate.store.api.key_layout import JOBS_PREFIX, RUNS_PREFIX
 
 log = logging.getLogger("quorate")
 

@@ -17,7 +17,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.recipes.jobs.state import Definition
 from quorate.recipes.keys.names import key_prefix
-from quorate.store.api.messages import JOBS_PREFIX
+from quorate.store.api.key_layout import JOBS_PREFIX
 from quorate.store.api.values import qualified_name
 
 

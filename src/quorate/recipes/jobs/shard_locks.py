@@ -20,7 +20,8 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
 from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.store.api.items import Change, Item
-from quorate.store.api.messages import LOCKS_PREFIX, Range
+from quorate.store.api.key_layout import LOCKS_PREFIX
+from quorate.store.api.messages import Range
 from quorate.store.api.values import prefix_end
 
 

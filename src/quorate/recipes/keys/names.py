@@ -5,7 +5,7 @@ from __future__ import annotations
 from urllib.parse import quote, unquote
 
 from quorate.errors import InvalidType, InvalidValue
-from quorate.store.api.messages import KEY_BYTES_MAX
+from quorate.store.api.limits import KEY_BYTES_MAX
 
 NAME_BYTES_MAX = KEY_BYTES_MAX - 100
 """The maximum length of a percent-encoded name, which leaves room for the rest of the key."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from quorate.server.etcd.proxy_sessions import ProxySession
-from quorate.store.api.messages import MemberRole
+from quorate.store.api.status_report import MemberRole
 from quorate.store.etcd import schema
 from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.grpc import GrpcError, StatusCode

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from quorate.server.etcd import kv_commands, range_reader
 from quorate.server.etcd.proxy_sessions import ProxySession
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.errors import Compacted, ServiceError
 from quorate.store.api.items import Item
 from quorate.store.api.results import RangeResult, WriteResult
@@ -86,7 +86,7 @@ async def compact(
     """Handle Compact."""
     if request.revision < 0:
         raise EtcdError.COMPACTED.error()
-    revision = min(request.revision, messages.COMMAND_NUMBER_MAX)
+    revision = min(request.revision, limits.COMMAND_NUMBER_MAX)
     result = await session.write(messages.Compact(revision, keep_changes=True))
     if not result.succeeded:
         raise EtcdError.COMPACTED.error()

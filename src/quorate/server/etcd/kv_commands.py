@@ -11,7 +11,7 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
 
-from quorate.store.api import messages
+from quorate.store.api import key_layout, limits, messages
 from quorate.store.api.messages import Relation, Target
 from quorate.store.api.values import prefix_end
 from quorate.store.etcd import schema
@@ -23,8 +23,8 @@ OPERATIONS_MAX = 128
 NO_END = b"\0"
 """The `range_end` of a range that extends to the last key."""
 
-_RESERVED_START = messages.RESERVED_PREFIX
-_RESERVED_END = prefix_end(messages.RESERVED_PREFIX)
+_RESERVED_START = key_layout.RESERVED_PREFIX
+_RESERVED_END = prefix_end(key_layout.RESERVED_PREFIX)
 _TARGETS: dict[int, tuple[Target, str]] = {
     CompareTarget.VERSION: (Target.VERSION, "version"),
     CompareTarget.CREATE: (Target.CREATE_REVISION, "create_revision"),
@@ -81,8 +81,8 @@ def range_of(request: schema.RangeRequest) -> messages.Range:
     return messages.Range(
         start,
         end,
-        limit=min(limit, messages.COMMAND_NUMBER_MAX),
-        revision=min(max(request.revision, 0), messages.COMMAND_NUMBER_MAX) or None,
+        limit=min(limit, limits.COMMAND_NUMBER_MAX),
+        revision=min(max(request.revision, 0), limits.COMMAND_NUMBER_MAX) or None,
         reverse=is_by_key and order == SortOrder.DESCEND,
         count_only=request.count_only,
         counted=True,
@@ -144,7 +144,7 @@ def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.T
     size = max(len(request.compare), len(request.success), len(request.failure))
     if size > size_max:
         raise EtcdError.TOO_MANY_OPERATIONS.error()
-    if depth >= messages.TRANSACTION_DEPTH_MAX:  # a delete may need the last level
+    if depth >= limits.TRANSACTION_DEPTH_MAX:  # a delete may need the last level
         raise EtcdError.TOO_DEEP.error()
     return messages.Txn(
         [_compare_of(compare) for compare in request.compare],

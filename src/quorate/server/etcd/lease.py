@@ -6,7 +6,7 @@ import asyncio
 
 from quorate.server.etcd.interfaces import Stream
 from quorate.server.etcd.proxy_sessions import ProxySession
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.results import WriteResult
 from quorate.store.etcd import schema
 from quorate.store.etcd.errors import EtcdError
@@ -22,7 +22,7 @@ async def grant(
 ) -> schema.LeaseGrantResponse:
     """Handle LeaseGrant."""
     ttl_s = max(request.TTL, TTL_MIN_S)
-    if 1000 * ttl_s > messages.LEASE_MS_MAX:
+    if 1000 * ttl_s > limits.LEASE_MS_MAX:
         raise EtcdError.TTL_TOO_LARGE.error()
     result = await session.write(messages.Grant(1000 * ttl_s, id=request.ID))
     response = schema.LeaseGrantResponse(ID=result.lease, TTL=ttl_s)

@@ -47,7 +47,8 @@ from quorate.recipes.keys.names import key_prefix
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 from quorate.store.api.errors import WrongStore
 from quorate.store.api.items import Item, Items
-from quorate.store.api.messages import DECISION_LOG_PREFIX, Operation
+from quorate.store.api.key_layout import DECISION_LOG_PREFIX
+from quorate.store.api.messages import Operation
 from quorate.store.api.results import WriteResult
 from quorate.store.api.values import qualified_name
 

@@ -2,7 +2,10 @@
 
 Read `messages` first.
 
-- `messages`: the wire protocol, its limits, and the validation of commands.
+- `messages`: the wire protocol, and the validation of commands. `framing` encodes the messages.
+- `limits`: the maximum sizes of requests, responses and stores.
+- `key_layout`: the reserved keys, in which the recipes keep their state.
+- `status_report`: what a replica reports about itself.
 - `items`, `results` and `users`: the records that responses contain.
 - `errors`: the error classes and their codes. `values`: the conversion of callers' arguments.
 - `store_ids`: store ids, and the fencing tokens derived from them.

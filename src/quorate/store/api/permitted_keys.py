@@ -7,18 +7,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from quorate.store.api import messages
-from quorate.store.api.messages import LEASED_PREFIXES, RESERVED_PREFIX
+from quorate.store.api import key_layout, limits
+from quorate.store.api.key_layout import LEASED_PREFIXES, RESERVED_PREFIX
 from quorate.store.api.name_patterns import NamePattern
 from quorate.store.api.users import Identity
 from quorate.store.api.values import prefix_end
 
-AFTER_ALL_KEYS = b"\xff" * (messages.KEY_BYTES_MAX + 2)
+AFTER_ALL_KEYS = b"\xff" * (limits.KEY_BYTES_MAX + 2)
 Span = tuple[bytes, bytes]
 """The first key of a range, and the key after it."""
 
 _EVERYTHING = NamePattern(b"", is_prefix=True)
-_LOCK_RECORDS = messages.JOBS_PREFIX, messages.RUNS_PREFIX, messages.STATUS_PREFIX
+_LOCK_RECORDS = key_layout.JOBS_PREFIX, key_layout.RUNS_PREFIX, key_layout.STATUS_PREFIX
 
 
 class PermittedKeys:
@@ -55,7 +55,7 @@ class PermittedKeys:
 def _data(patterns: list[NamePattern]) -> list[Span]:
     """Return the ordinary keys, and the keys of objects and the like, with matching names."""
     plain = [part for pattern in patterns for part in _without_reserved(_keys(pattern))]
-    return [*plain, *_named(patterns, messages.NAMED_DATA_PREFIXES)]
+    return [*plain, *_named(patterns, key_layout.NAMED_DATA_PREFIXES)]
 
 
 def _without_reserved(span: Span) -> list[Span]:

@@ -23,7 +23,7 @@ from quorate._util.msgpack_scan import array_header, scan
 from quorate._util.type_preparation import prepared
 from quorate._version import __version__
 from quorate.errors import BadMessage
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.errors import IncompatibleVersion
 
 FIRST_FORMAT = 1
@@ -37,9 +37,9 @@ RELEASE = tuple(int(number) for number in re.findall(r"\d+", __version__)[:3])
 """This version of Quorate, in a form that can be compared."""
 
 _PARTS = {
-    messages.encode_body("w"): (4, messages.Command),
-    messages.encode_body("q"): (1, messages.Read),
-    messages.encode_body("d"): (1, messages.Read),
+    framing.encode_body("w"): (4, messages.Command),
+    framing.encode_body("q"): (1, messages.Read),
+    framing.encode_body("d"): (1, messages.Read),
 }
 """For the tags of writes and queries: the number of fields before their parts, and those parts."""
 
@@ -77,20 +77,20 @@ def restricted(format: int, request: bytes, kinds: UnionType = messages.Request)
     if tag not in _tags(format, kinds):
         msgspec.msgpack.decode(tag, type=str)  # as the tag of each request is
         id = msgspec.msgpack.decode(request[at : scan(request, 1, at).end], type=int)
-        return messages.encode_body(messages.UnknownRequest(id))
+        return framing.encode_body(messages.UnknownRequest(id))
     if tag not in _PARTS:
         return request
     fields, part_kinds = _PARTS[tag]
     for _ in range(fields):
         at = scan(request, 1, at).end
     count, at = array_header(request, at)
-    if count > messages.OPERATIONS_MAX:
-        raise BadMessage(f"request must have at most {messages.OPERATIONS_MAX:,} parts")
+    if count > limits.OPERATIONS_MAX:
+        raise BadMessage(f"request must have at most {limits.OPERATIONS_MAX:,} parts")
     known = _tags(format, part_kinds)
-    unknown = messages.encode_body(messages.Unknown(format))
+    unknown = framing.encode_body(messages.Unknown(format))
     pieces = [request[:at]]
     for _ in range(count):
-        end = scan(request, messages.ELEMENTS_MAX, at).end
+        end = scan(request, limits.ELEMENTS_MAX, at).end
         pieces.append(request[at:end] if _tag_at(request, at)[0] in known else unknown)
         at = end
     return b"".join((*pieces, request[at:]))
@@ -98,7 +98,7 @@ def restricted(format: int, request: bytes, kinds: UnionType = messages.Request)
 
 def restricted_request(format: int, request: messages.Request) -> messages.Request:
     """Like `restricted`, for a request that this release has decoded or made."""
-    encoded = restricted(format, messages.encode_body(request))
+    encoded = restricted(format, framing.encode_body(request))
     decoded: messages.Request = msgspec.msgpack.decode(encoded, type=prepared(messages.Request))
     return decoded
 
@@ -115,7 +115,7 @@ def _tag_at(data: bytes, at: int) -> tuple[bytes, int]:
 @functools.cache
 def _tags(format: int, kinds: UnionType) -> frozenset[bytes]:
     included = (kind for kind in get_args(kinds) if includes(format, kind))
-    return frozenset(messages.encode_body(kind.__struct_config__.tag) for kind in included)
+    return frozenset(framing.encode_body(kind.__struct_config__.tag) for kind in included)
 
 
 def requested_format(write: messages.Write) -> int:

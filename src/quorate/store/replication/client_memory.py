@@ -7,7 +7,7 @@ command does.
 
 from __future__ import annotations
 
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.replication.requester import Requester
 from quorate.store.state.state_machine import StateMachine
 
@@ -27,7 +27,7 @@ def memory_of(read: messages.Query | messages.Watch) -> int:
     """Return the memory that is charged for a query or a watch."""
     if isinstance(read, messages.Watch):
         return WATCH_BYTES + len(read.start) + len(read.end)
-    return QUERY_BYTES + READ_BYTES * len(read.reads) + len(messages.encode_body(read))
+    return QUERY_BYTES + READ_BYTES * len(read.reads) + len(framing.encode_body(read))
 
 
 class ClientMemory:

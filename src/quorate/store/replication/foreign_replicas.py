@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 
-from quorate.store.api.messages import EventKind, Report
+from quorate.store.api.status_report import EventKind, Report
 from quorate.store.replication.operator_events import OperatorEvents
 
 EXPIRY_S = 15.0

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.state.cursor import VALUE
 
 HELD_BYTES_MAX = 64 << 10
@@ -45,7 +45,7 @@ class HeldChanges:
         # receives Progress(12). If its connection then broke, the watch would resume after
         # revision 12, and the change at revision 11 would be lost.
         if not self._latest:
-            return messages.encode(message)
+            return framing.encode(message)
         pages = [
             messages.Changes(
                 id, latest.revision, False, self._events.pop(id), False, latest.store_id
@@ -54,4 +54,4 @@ class HeldChanges:
         ]
         self._latest.clear()
         self.size_bytes = 0
-        return b"".join(map(messages.encode, [*pages, message]))
+        return b"".join(map(framing.encode, [*pages, message]))

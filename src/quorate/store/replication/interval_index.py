@@ -10,7 +10,7 @@ from __future__ import annotations
 import random
 from typing import Generic, TypeVar
 
-from quorate.store.api.messages import KEY_BYTES_MAX
+from quorate.store.api.limits import KEY_BYTES_MAX
 
 T = TypeVar("T")
 

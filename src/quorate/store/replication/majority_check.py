@@ -21,7 +21,7 @@ from quorate._util.files import write_file
 from quorate.errors import DataLost
 from quorate.kernel import Message, NodeId
 from quorate.runtime import Node
-from quorate.store.api.messages import MemberRole
+from quorate.store.api.status_report import MemberRole
 from quorate.store.config.files import Config
 from quorate.store.state.state_machine import StateMachine
 

@@ -10,7 +10,7 @@ import logging
 import time
 from collections import deque
 
-from quorate.store.api.messages import EventKind, OperatorEvent
+from quorate.store.api.status_report import EventKind, OperatorEvent
 
 log = logging.getLogger(__name__)
 

@@ -13,7 +13,9 @@ from zlib import crc32
 from sortedcontainers import SortedDict
 
 from quorate.store.api.items import Item
-from quorate.store.api.messages import PAGE_MAX, RETIRED_KEY, Range
+from quorate.store.api.key_layout import RETIRED_KEY
+from quorate.store.api.limits import PAGE_MAX
+from quorate.store.api.messages import Range
 from quorate.store.state.cursor import (
     CREATE_REVISION,
     LEASE,

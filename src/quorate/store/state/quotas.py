@@ -12,7 +12,8 @@ from __future__ import annotations
 
 import enum
 
-from quorate.store.api.messages import Put, Reserve, is_coordination_key
+from quorate.store.api.key_layout import is_coordination_key
+from quorate.store.api.messages import Put, Reserve
 from quorate.store.api.users import ADMIN_ROLE
 from quorate.store.state.capacity import UNLIMITED
 from quorate.store.state.rules import (

@@ -6,7 +6,7 @@ import heapq
 from collections import Counter
 from typing import Protocol
 
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.results import Space
 from quorate.store.api.users import LeaseInfo, Usage
 from quorate.store.api.values import prefix_end
@@ -100,7 +100,7 @@ def space(machine: MeteredStore, query: messages.GetSpace) -> Space:
         used_share = max(used_share, machine.used_bytes_of(query.user) / max(quota, 1))
         free_bytes = min(free_bytes, quota - machine.used_bytes_of(query.user))
 
-    keyspace, span = machine.keyspace, (query.prefix, prefix_end(query.prefix), messages.KEYS_MAX)
+    keyspace, span = machine.keyspace, (query.prefix, prefix_end(query.prefix), limits.KEYS_MAX)
     charged = Counter[str]()
     for key in keyspace.keys(*span) if query.prefix else ():
         charged[keyspace.owners.by_key.get(key, "")] += keyspace.memory_of(key)
@@ -118,7 +118,7 @@ def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
     later = [
         usage for usage in all_usage(machine) if query.after is None or usage.user > query.after
     ]
-    return later[: messages.LISTED_PAGE_MAX]
+    return later[: limits.LISTED_PAGE_MAX]
 
 
 def lease_page(machine: MeteredStore, query: messages.DescribeLeases) -> list[LeaseInfo]:
@@ -128,7 +128,7 @@ def lease_page(machine: MeteredStore, query: messages.DescribeLeases) -> list[Le
         for lease in machine.leases.snapshot()
         if query.user in (None, lease.owner) and (query.after is None or lease.id > query.after)
     )
-    first = heapq.nsmallest(messages.LISTED_PAGE_MAX, ids)
+    first = heapq.nsmallest(limits.LISTED_PAGE_MAX, ids)
     return [_describe(machine, machine.leases[id]) for id in first]
 
 
@@ -140,6 +140,6 @@ def _describe(machine: MeteredStore, lease: StoredLease) -> LeaseInfo:
         lease.ttl_ms / 1000,
         max(lease.expires_ms - machine.now_ms, 0) / 1000,
         len(keys),
-        keys[0][: messages.LISTED_KEY_BYTES] if keys else b"",
+        keys[0][: limits.LISTED_KEY_BYTES] if keys else b"",
         machine.leases.is_reserved(lease.id),
     )

@@ -17,7 +17,7 @@ from zlib import crc32
 import msgspec
 from msgspec.structs import replace
 
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.auth_tokens import token_id
 from quorate.store.api.errors import Code, Unauthenticated
 from quorate.store.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
@@ -182,7 +182,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def apply(self, command: messages.UserCommand) -> bool | Code:
         """Apply a valid command. Returns an error code, or False if it had nothing to do."""
         self.version += 1
-        self.digest = crc32(messages.encode_body(command), self.digest)
+        self.digest = crc32(framing.encode_body(command), self.digest)
         match command:
             case messages.SetUser():
                 return self._set_user(command.user)

@@ -28,7 +28,7 @@ from msgspec.structs import replace
 
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, InvalidValue, UsageError
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.items import Item, KeyEvent
 from quorate.store.api.results import RangeResult, WriteResult
 from quorate.store.api.values import as_str, prefix_end, qualified_name
@@ -68,14 +68,14 @@ def default_namespace() -> str:
 class KeyMapping:
     """Translates between the keys of a namespace and those of the store.
 
-    The keys fall into regions: one for each of `messages.NAMED_PREFIXES`, and one for all ordinary
-    keys. The translation preserves the order of keys within a region.
+    The keys fall into regions: one for each of `key_layout.NAMED_PREFIXES`, and one for all
+    ordinary keys. The translation preserves the order of keys within a region.
     """
 
     def __init__(self, namespace: str) -> None:
         prefix = qualified_name(namespace, "")
         quoted = quote(prefix, safe="").encode()
-        self._regions = {kind: kind + quoted for kind in messages.NAMED_PREFIXES}
+        self._regions = {kind: kind + quoted for kind in key_layout.NAMED_PREFIXES}
         self._regions[b""] = prefix.encode()  # last, because it matches every key
 
     def to_store(self, key: bytes) -> bytes:

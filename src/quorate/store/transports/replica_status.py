@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.errors import QuorateError, UsageError
-from quorate.store.api import messages
+from quorate.store.api import status_report
 from quorate.store.api.errors import (
     IncompatibleVersion,
     TlsError,
@@ -27,7 +27,7 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
     """
 
     endpoint: str
-    report: messages.Report | None = None
+    report: status_report.Report | None = None
     error: QuorateError | None = None
     via: str = ""
     ahead_s: float = 0.0

@@ -15,7 +15,7 @@ from itertools import islice
 from msgspec.structs import replace
 
 from quorate._util.escaping import escaped
-from quorate.store.api.messages import (
+from quorate.store.api.status_report import (
     CredentialStatus,
     Latency,
     MemberRole,

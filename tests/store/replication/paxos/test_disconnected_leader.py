@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate.protocols.paxos.reconfigurable_paxos.election_timeout import ElectionTimeout
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.disconnected_leader import (
     RECONNECT_BEATS,

@@ -17,7 +17,7 @@ from quorate import AsyncClient
 from quorate.kernel import Ballot
 from quorate.properties.log import Decided
 from quorate.protocols.paxos import multi_paxos
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.replication import log_compaction
 from quorate.store.replication.paxos.lease_clock import TICK_INTERVAL_MS, LeaseClock
 from quorate.store.state.leases import Leases
@@ -211,7 +211,7 @@ def test_a_new_leader_proposes_writes_only_in_a_slot_in_which_their_time_counts(
     async def body() -> None:
         leader, node = paxos_leader(tmp_path, decided=1)  # the store has not applied that slot
         write = first_write()
-        leader.write(FakeClient(), write, messages.encode_body(write))
+        leader.write(FakeClient(), write, framing.encode_body(write))
         await asyncio.sleep(0)
         leader.on_output("n1", Decided(1, b""))
         leader.on_output("n1", Decided(2, node.proposed()[0]))

@@ -33,7 +33,8 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
     value_of,
 )
 from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity
-from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, Report
+from quorate.store.api.messages import MemberAction, Reconfigure
+from quorate.store.api.status_report import MemberRole, Report
 from quorate.store.config.files import Replica, load_config
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.membership import (

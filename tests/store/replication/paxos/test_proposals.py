@@ -10,7 +10,7 @@ import msgspec
 import pytest
 
 from quorate import Code, Overloaded, RequestFailed
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.errors import error_for
 from quorate.store.replication.client_memory import ClientMemory
 from quorate.store.replication.paxos import proposals
@@ -53,7 +53,7 @@ class Leader:
 
     def propose(self, *writes: messages.Write) -> None:
         for write in writes:
-            self.proposals.add(self.client, write, messages.encode_body(write))
+            self.proposals.add(self.client, write, framing.encode_body(write))
         self.proposals.propose_writes(ENTRY_BYTES)
 
     def refusals(self) -> list[Code]:
@@ -102,7 +102,7 @@ def test_closed_sessions_are_purged_once_a_second_while_there_are_too_many(
 
 
 WRITE = first_write()
-ENCODED = messages.encode_body(WRITE)
+ENCODED = framing.encode_body(WRITE)
 WEIGHT = len(ENCODED) + COMMAND_BYTES
 ALICE, BOB = Caller("alice", 1), Caller("bob", 1)
 WRITTEN = messages.Written(WRITE.session, WRITE.first, [])
@@ -129,7 +129,7 @@ class BoundedLeader:
 
     def queue(self, caller: Caller | None = None, write: messages.Write = WRITE) -> FakeClient:
         client = FakeClient()
-        self.proposals.add(client, write, messages.encode_body(write), caller)
+        self.proposals.add(client, write, framing.encode_body(write), caller)
         return client
 
     def fill(self, caller: Caller | None = None) -> int:
@@ -211,7 +211,7 @@ def test_only_the_last_write_of_an_entry_exceeds_its_limit(
 def test_a_write_goes_alone_if_the_entry_would_be_too_large(room: int, batches: int) -> None:
     leader = BoundedLeader()
     leader.fill()
-    assert len(leader.propose(messages.FRAME_BYTES_MAX - room).batches) == batches
+    assert len(leader.propose(limits.FRAME_BYTES_MAX - room).batches) == batches
 
 
 def test_one_entry_is_in_flight_at_a_time() -> None:

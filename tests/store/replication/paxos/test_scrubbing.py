@@ -15,7 +15,8 @@ from quorate import AsyncClient, LocalCluster
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.store_admin import admin_of
 from quorate.cli import run
-from quorate.store.api.messages import ScrubStatus, Status
+from quorate.store.api.messages import Status
+from quorate.store.api.status_report import ScrubStatus
 from quorate.store.replication import log_compaction
 from quorate.store.replication.paxos import scrubbing
 from quorate.store.replication.paxos.scrubbing import Scrubber

@@ -19,7 +19,7 @@ from quorate import AsyncClient, Unavailable
 from quorate._util import progress
 from quorate.errors import StorageError
 from quorate.protocols.paxos.reconfigurable_paxos import SnapshotRestored
-from quorate.store.api.messages import EventKind, SnapshotTransfer
+from quorate.store.api.status_report import EventKind, SnapshotTransfer
 from quorate.store.replication import log_compaction
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.state_transfer import RETRY_S, SILENCE_S_MIN, StateTransfer

@@ -9,7 +9,8 @@ from quorate.kernel import Message, Signed
 from quorate.protocols.byzantine.pbft.messages import Prepare, Read, Request
 from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.store.api.auth_tokens import hash_token
-from quorate.store.api.messages import Unwatch, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import Unwatch
 from quorate.store.api.pbft.credentials import (
     BATCH_CONTAINERS_MAX,
     REQUESTS_MAX,

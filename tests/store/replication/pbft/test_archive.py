@@ -11,7 +11,8 @@ from unittest import mock
 import pytest
 
 from quorate.runtime.disk import Disk
-from quorate.store.api.messages import Delete, EventKind, Put
+from quorate.store.api.messages import Delete, Put
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.pbft import archive as archive_module

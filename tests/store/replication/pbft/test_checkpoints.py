@@ -15,8 +15,9 @@ from quorate.kernel import Map
 from quorate.protocols.byzantine.pbft.messages import Executed, Restored, StateNeeded
 from quorate.protocols.byzantine.pbft.state import Operation, Snapshot
 from quorate.runtime.disk import Disk
-from quorate.store.api.messages import EventKind, Put, ReadSnapshot
+from quorate.store.api.messages import Put, ReadSnapshot
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.pbft import checkpoints, merkle
 from quorate.store.replication.pbft.merkle import InnerNode

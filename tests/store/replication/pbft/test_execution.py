@@ -10,7 +10,8 @@ from quorate import Code
 from quorate.protocols.byzantine.pbft.clock import TICK
 from quorate.protocols.byzantine.pbft.messages import Executed, Ordered
 from quorate.protocols.byzantine.pbft.state import Operation
-from quorate.store.api import messages
+from quorate.store.api import key_layout, limits, messages
+from quorate.store.api.framing import encode_body
 from quorate.store.api.messages import (
     NO_REVISION,
     Compact,
@@ -25,7 +26,6 @@ from quorate.store.api.messages import (
     Txn,
     Watch,
     Write,
-    encode_body,
 )
 from quorate.store.api.pbft import size_limits
 from quorate.store.api.pbft.credentials import REQUESTS_MAX
@@ -93,14 +93,14 @@ def test_invalid_requests_are_rejected_one_by_one(replica: LoneReplica) -> None:
         replica.in_new_session(Put(b"", b"")),
         replica.in_new_session(Put(b"k", bytes(size_limits.VALUE_BYTES_MAX + 1))),
         Query(1, [Range(b"", b"", -1)]),
-        Watch(1, b"", bytes(2 * messages.KEY_BYTES_MAX), NO_REVISION),
+        Watch(1, b"", bytes(2 * limits.KEY_BYTES_MAX), NO_REVISION),
     )
     assert codes(replica.request(*invalid, READ)) == [*[Code.INVALID_ARGUMENT] * 4, None]
 
 
 def test_a_transaction_that_is_nested_too_deeply_voids_its_operation(replica: LoneReplica) -> None:
     txn = Txn([], [Put(b"k", b"")])
-    for _ in range(messages.TRANSACTION_DEPTH_MAX - 1):
+    for _ in range(limits.TRANSACTION_DEPTH_MAX - 1):
         txn = Txn([], [txn])
     assert codes(replica.request(READ, replica.in_new_session(txn))) == [None, None]
     [error] = replica.request(READ, replica.in_new_session(Txn([], [], [txn])))
@@ -194,7 +194,7 @@ def test_a_query_for_space_is_charged_for_the_keys_that_it_describes(
 ) -> None:
     replica.write(*(Put(b"a%d" % number, b"") for number in range(4)))
     monkeypatch.setattr(work_limit, "ENTRY_WORK", 4)
-    monkeypatch.setattr(messages, "KEYS_MAX", keys_max)
+    monkeypatch.setattr(limits, "KEYS_MAX", keys_max)
     assert codes(replica.request(Query(1, [messages.GetSpace(prefix)] * 2))) == [code]
 
 
@@ -216,7 +216,7 @@ def test_each_read_and_each_command_has_a_result_and_is_counted(replica: LoneRep
 
 
 def test_a_retired_store_returns_no_value(replica: LoneReplica) -> None:
-    replica.write(Put(messages.RETIRED_KEY, b""))
+    replica.write(Put(key_layout.RETIRED_KEY, b""))
     [response] = replica.request(READ)
     assert response.results == [Code.STORE_RETIRED]
 

@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from quorate.kernel import NodeId
-from quorate.store.api.messages import SnapshotTransfer
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.status_report import SnapshotTransfer
 from quorate.store.replication.pbft import merkle
 from quorate.store.replication.pbft.fetcher import RETRY_S, TIMEOUT_S, Abandoned, Fetcher
 from quorate.store.replication.pbft.merkle import EMPTY, InnerNode, Leaf, Node

@@ -10,6 +10,7 @@ import pytest
 
 from quorate.protocols.byzantine.pbft.messages import Ordered, Read, Tick
 from quorate.protocols.byzantine.pbft.state import Operation
+from quorate.store.api import limits
 from quorate.store.api import messages as m
 from quorate.store.api.errors import Code
 from quorate.store.api.pbft.credentials import Responses
@@ -122,7 +123,7 @@ def test_the_present_format_needs_no_announcements(monkeypatch: pytest.MonkeyPat
 def test_an_operation_with_too_many_unknown_requests_is_rejected_as_a_whole(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(m, "ELEMENTS_MAX", 10)
+    monkeypatch.setattr(limits, "ELEMENTS_MAX", 10)
     result = execute(new_executor(), "client", pack([("later", 1)] * 10))
     [rejection] = msgspec.msgpack.decode(result, type=Responses)
     assert rejection.code is Code.INVALID_ARGUMENT

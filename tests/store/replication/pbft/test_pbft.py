@@ -23,7 +23,7 @@ from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft.messages import Executed, Group
 from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime import run
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.messages import RequestKind
 from quorate.store.api.pbft import size_limits
 from quorate.store.api.pbft.credentials import Responses, replica_group
@@ -175,7 +175,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
     def told(
         client: str, write: messages.Write
     ) -> messages.Written | messages.ReadResponse | messages.ErrorResponse:
-        answer = replicator.executor.execute(Operation(client, 1, messages.encode_body([write])))
+        answer = replicator.executor.execute(Operation(client, 1, framing.encode_body([write])))
         [message] = msgspec.msgpack.decode(answer, type=Responses)
         return message
 
@@ -194,8 +194,8 @@ def test_an_invalid_list_of_requests_is_rejected(tmp_path: Path) -> None:
         b"",
         b"x",
         b"\xc1",
-        messages.encode_body([7]),
-        messages.encode_body("\ud800".encode("utf-8", "surrogatepass")),
+        framing.encode_body([7]),
+        framing.encode_body("\ud800".encode("utf-8", "surrogatepass")),
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 5 + b"\x90",  # a query, followed by nested data
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
@@ -219,9 +219,9 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
     operations = {}
     txn = messages.Txn([], [messages.Put(b"b", b"")])
     for nesting in range(1, 351):
-        operations[nesting] = messages.encode_body([put, messages.Write(7, 3, 1, 0, [txn])])
+        operations[nesting] = framing.encode_body([put, messages.Write(7, 3, 1, 0, [txn])])
         txn = messages.Txn([], [txn])
-    assert revision_after(messages.TRANSACTION_DEPTH_MAX, 0, tmp_path / "valid") == 2
+    assert revision_after(limits.TRANSACTION_DEPTH_MAX, 0, tmp_path / "valid") == 2
     assert revision_after(350, 0, tmp_path / "n1") == revision_after(350, 400, tmp_path / "n2")
 
 
@@ -236,7 +236,7 @@ def test_only_a_response_that_is_too_long_is_rejected(tmp_path: Path) -> None:
         messages.Query(7, [messages.Get(b"B")]),
         messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
-    told = replicator.executor.execute(Operation("c", 1, messages.encode_body(asked)))
+    told = replicator.executor.execute(Operation("c", 1, framing.encode_body(asked)))
     first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Responses)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
     assert second == messages.ErrorResponse(
@@ -276,12 +276,12 @@ def test_no_more_is_read_than_fits_in_a_response(tmp_path: Path) -> None:
         Operation(
             "c",
             1,
-            messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession(), put])]),
+            framing.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession(), put])]),
         )
     )
     asked = [messages.Query(number, [messages.Range(b"", b"", 0)] * 1000) for number in range(100)]
     with mock.patch.object(replicator.machine, "read", side_effect=replicator.machine.read) as read:
-        replicator.executor.execute(Operation("c", 2, messages.encode_body(asked)))
+        replicator.executor.execute(Operation("c", 2, framing.encode_body(asked)))
     assert 0 < read.call_count < 100
 
 
@@ -300,7 +300,7 @@ def test_large_responses_can_be_read_at_once(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_values_and_transactions_have_lower_limits_than_under_paxos(tmp_path: Path) -> None:
     most = bytes(size_limits.VALUE_BYTES_MAX)
-    huge = bytes(messages.VALUE_BYTES_MAX)
+    huge = bytes(limits.VALUE_BYTES_MAX)
 
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:

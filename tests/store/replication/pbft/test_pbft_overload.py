@@ -24,7 +24,8 @@ from quorate.protocols.byzantine.pbft.replica import STATUS_MS, Replica
 from quorate.protocols.byzantine.pbft.shipped import shipped_group, shipped_replica
 from quorate.protocols.byzantine.pbft.state import Operation, Snapshot, Stamp
 from quorate.server.replica import Server
-from quorate.store.api.messages import Command, Grant, KeepAlive, OpenSession, Write, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import Command, Grant, KeepAlive, OpenSession, Write
 from store.replication.pbft.test_pbft import backend_in
 from store.replication.pbft.test_pbft_time import LATEST_S, TTL_S, lifetime_s, simulated, views
 from support.simulator import World, run_seed

@@ -17,8 +17,8 @@ from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.errors import UsageError
 from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.disk import Disk
-from quorate.store.api.messages import EventKind
 from quorate.store.api.pbft import credentials
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.pbft import state_chunks, state_tree
 from quorate.store.replication.pbft.archive import KEPT_MAX, Archive

@@ -20,7 +20,8 @@ from quorate.protocols.byzantine.pbft.state import Operation, Sealed, Stamp
 from quorate.recipes.jobs.wall_clock import WallClock
 from quorate.runtime import run
 from quorate.runtime.rejections import Rejection
-from quorate.store.api.messages import Command, KeepAlive, OpenSession, Put, Write, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import Command, KeepAlive, OpenSession, Put, Write
 from quorate.store.config.files import Clocks
 from quorate.store.state import sessions
 from store.replication.pbft.test_pbft import backend_in

@@ -11,7 +11,8 @@ import pytest
 
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Answered, Queried, Read
-from quorate.store.api.messages import Get, Put, Query, Range, ReadResponse, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import Get, Put, Query, Range, ReadResponse
 from quorate.store.replication.pbft import execution
 from support.store.lone_replica import ALICE, ROOT, LoneReplica
 from support.virtual_time import in_virtual_time

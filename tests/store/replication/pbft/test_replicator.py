@@ -20,8 +20,9 @@ from quorate.protocols.byzantine.pbft.messages import (
 )
 from quorate.protocols.byzantine.pbft.state import Operation, own_digest
 from quorate.store.api.auth_tokens import hash_token, token_id
-from quorate.store.api.messages import Put, ReadSnapshot, ReplicaRole, SetUser
+from quorate.store.api.messages import Put, ReadSnapshot, SetUser
 from quorate.store.api.pbft.busy_notice import ReplicaBusy
+from quorate.store.api.status_report import ReplicaRole
 from quorate.store.api.users import User
 from quorate.store.replication.invariant_checker import InvariantChecker
 from quorate.store.replication.pbft.replicator import DIGEST_BYTES_SHOWN

@@ -27,8 +27,8 @@ from quorate.protocols.byzantine.pbft.messages import (
 )
 from quorate.protocols.byzantine.pbft.state import BATCH_MAX, Operation, Snapshot
 from quorate.store.api.errors import Unavailable
-from quorate.store.api.messages import ReplicaRole
 from quorate.store.api.pbft.labels import Stage, StoreHistory, StoreLabel
+from quorate.store.api.status_report import ReplicaRole
 from quorate.store.replication.majority_check import Digests
 from quorate.store.replication.pbft.execution import NEW_ID_WINDOW_MS, new_id_request
 from quorate.store.replication.pbft.store_check import REPEAT_S, StoreCheck

@@ -13,10 +13,10 @@ import pytest
 from quorate import Code
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Queried, Read, StateNeeded, Tick
+from quorate.store.api.framing import FrameReader
 from quorate.store.api.messages import (
     Changes,
     ErrorResponse,
-    FrameReader,
     FromServer,
     Pace,
     Progress,

@@ -12,7 +12,7 @@ import pytest
 import quorate
 from quorate import cli
 from quorate.admin import etcd_import
-from quorate.store.api.messages import KEY_BYTES_MAX
+from quorate.store.api.limits import KEY_BYTES_MAX
 from quorate.store.health import problems
 from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.etcd.url import EtcdUrl

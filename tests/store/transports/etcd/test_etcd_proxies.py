@@ -15,7 +15,7 @@ from hyperframe.frame import RstStreamFrame
 
 import quorate
 from quorate.client.async_client import core_of
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports import watch
@@ -270,7 +270,7 @@ async def test_a_watch_through_the_proxy_has_exactly_its_range(
     etcd: Etcd, grpc_proxy: GrpcProxy
 ) -> None:
     async with connect(grpc_proxy.url) as client:
-        highest = b"k" + b"\xff" * (messages.KEY_BYTES_MAX - 1)
+        highest = b"k" + b"\xff" * (limits.KEY_BYTES_MAX - 1)
         with (
             core_of(client).watching(b"k", b"k\0") as one,
             core_of(client).watching(b"k", b"l") as many,

@@ -12,7 +12,7 @@ import pytest
 
 from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.errors import Unavailable
 from quorate.store.config.connection_string import Credentials
 from quorate.store.transports.native.admin import status
@@ -113,7 +113,7 @@ def link_to_follower(version: int = messages.VERSION) -> tuple[ReplicaConnection
     transport = mock.Mock(is_closing=bool, get_extra_info=lambda _: ("127.0.0.1", 1))
     link = ReplicaConnection(mock.Mock(), Credentials(token=TOKEN), ("n1", 7001))
     link.connection_made(transport)
-    link.data_received(messages.encode(messages.Hello(version, cluster="c", leader="n2:7001")))
+    link.data_received(framing.encode(messages.Hello(version, cluster="c", leader="n2:7001")))
     link.verify(None)
     transport.reset_mock()
     return link, transport
@@ -130,7 +130,7 @@ async def test_the_token_passes_a_relay_only_to_the_leader_of_the_same_cluster(
     relaying = asyncio.create_task(link.request_relay(1))
     await asyncio.sleep(0.1)
     for hello in messages.Hello(relay=True), messages.Hello(cluster=cluster, leads=leads):
-        link.data_received(messages.encode(hello))
+        link.data_received(framing.encode(hello))
     assert await relaying == is_trusted
     sent = b"".join(call.args[0] for call in transport.write.call_args_list)
     assert (TOKEN.encode() in sent) == is_trusted
@@ -140,10 +140,10 @@ async def test_the_token_passes_a_relay_only_to_the_leader_of_the_same_cluster(
 async def test_a_repeated_hello_measures_the_round_trip_and_is_requested_once() -> None:
     """The first response takes 0.7 s. The second one takes 1.5 s, for which two calls wait."""
     link, transport = link_to_follower()
-    asyncio.get_running_loop().call_later(0.7, link.data_received, messages.encode(link.hello))
+    asyncio.get_running_loop().call_later(0.7, link.data_received, framing.encode(link.hello))
     assert await link.refresh_hello(1)
     assert link.round_trip_s == pytest.approx(0.7, abs=0.01)
-    asyncio.get_running_loop().call_later(1.5, link.data_received, messages.encode(link.hello))
+    asyncio.get_running_loop().call_later(1.5, link.data_received, framing.encode(link.hello))
     assert [await link.refresh_hello(1), await link.refresh_hello(2)] == [False, True]
     assert (transport.write.call_count, link.round_trip_s) == (2, pytest.approx(1.5, abs=0.01))
 
@@ -153,9 +153,9 @@ async def test_a_connection_outlasts_the_rejection_of_a_relay_but_not_a_late_rel
     """A plain Hello rejects the request. If that Hello was an announcement, the relay follows, and
     the connection must no longer pass for one to the follower."""
     link, _ = link_to_follower()
-    asyncio.get_running_loop().call_later(0.1, link.data_received, messages.encode(link.hello))
+    asyncio.get_running_loop().call_later(0.1, link.data_received, framing.encode(link.hello))
     assert (await link.request_relay(1), link.lost.is_set()) == (False, False)
-    link.data_received(messages.encode(messages.Hello(relay=True)))
+    link.data_received(framing.encode(messages.Hello(relay=True)))
     assert link.lost.is_set()
 
 
@@ -170,7 +170,7 @@ async def test_a_replica_with_another_version_is_sent_no_request() -> None:
 async def test_an_upload_explains_a_timeout_only_until_its_response_or_its_links_end() -> None:
     link, _ = link_to_follower()
     for message in messages.Receiving(), messages.Pong(0), messages.Receiving():
-        link.data_received(messages.encode(message))
+        link.data_received(framing.encode(message))
         assert link.is_uploading == (message == messages.Receiving())
     link.abort()
     assert not link.is_uploading

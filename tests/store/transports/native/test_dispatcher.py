@@ -10,7 +10,7 @@ import pytest
 
 from quorate import Code, StoreFull
 from quorate.client.async_client import AsyncClient, core_of
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.errors import OutcomeUnknown, Unavailable
 from quorate.store.api.messages import (
     ErrorResponse,
@@ -450,7 +450,7 @@ def test_rejections_for_a_lost_session_do_not_affect_the_next_one() -> None:
 
 
 def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
-    longest = "x" * messages.KEY_BYTES_MAX
+    longest = "x" * limits.KEY_BYTES_MAX
 
     async def body() -> None:
         async with ScriptedClient() as client:
@@ -458,7 +458,7 @@ def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
             replica = await client.next_replica()
             while calls:
                 query = await replica.asked.get()
-                assert len(messages.encode(query)) <= messages.FRAME_BYTES_MAX
+                assert len(framing.encode(query)) <= limits.FRAME_BYTES_MAX
                 replica.answer(ReadResponse(query.id, 0, 1, [RangeResult(())] * len(query.reads)))
                 await asyncio.gather(*calls[: len(query.reads)])
                 del calls[: len(query.reads)]

@@ -14,7 +14,8 @@ from quorate import IncompatibleVersion
 from quorate._util import name_cache
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.store.api.errors import TlsError, Unavailable
-from quorate.store.api.messages import VERSION, Hello, encode
+from quorate.store.api.framing import encode
+from quorate.store.api.messages import VERSION, Hello
 from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.transports.native import leader_search
 from quorate.store.transports.native.admin import status

@@ -6,7 +6,8 @@ from unittest import mock
 import pytest
 
 from quorate.store.api.errors import WritesLost
-from quorate.store.api.messages import LOCKS_PREFIX, PROPOSALS_PREFIX, Get, Query
+from quorate.store.api.key_layout import LOCKS_PREFIX, PROPOSALS_PREFIX
+from quorate.store.api.messages import Get, Query
 from quorate.store.transports.native.loss_notice import LossNotice
 from support.virtual_time import in_virtual_time
 

@@ -13,7 +13,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from quorate import Code, Overloaded, RequestFailed, StoreFull, Unauthenticated, WriteResult
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api import messages as m
 from quorate.store.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.store.api.messages import (
@@ -102,7 +102,7 @@ async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
     assert (
         WINDOW_BYTES
         < sum(map(messages.encoded_size, frames))
-        < WINDOW_BYTES + messages.FRAME_BYTES_MAX
+        < WINDOW_BYTES + limits.FRAME_BYTES_MAX
     )
     session.submit(messages.KeepAlive(1), loop.create_future(), 5.0)
     (urgent,) = session.new_frames(0.0, 0)
@@ -427,7 +427,7 @@ async def test_an_ordered_release_does_not_keep_the_session_open(
 async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     session = ClientSession(0.0)
     long = messages.compare_and_set(
-        b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
+        b"k", bytes(limits.VALUE_BYTES_MAX), bytes(limits.VALUE_BYTES_MAX)
     )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), long.success[0], long)
     first = list(session.new_frames(0.0, 0))
@@ -436,7 +436,7 @@ async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
         assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
         for frame in frames:
             assert len(frame.commands) <= COMMANDS_PER_FRAME_MAX
-            assert len(messages.encode_body(frame)) <= messages.FRAME_BYTES_MAX
+            assert len(framing.encode_body(frame)) <= limits.FRAME_BYTES_MAX
 
 
 # Against the store, over links that fail.

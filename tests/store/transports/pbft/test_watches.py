@@ -11,7 +11,7 @@ from campaigns.pbft_guards import without
 from quorate import AsyncClient, Code, Compacted
 from quorate.client.async_client import core_of
 from quorate.protocols.byzantine.pbft import group_of
-from quorate.store.api import messages
+from quorate.store.api import framing, limits, messages
 from quorate.store.api.items import Change
 from quorate.store.api.pbft.watch_messages import PUSH_BYTES, Push, Subscribe
 from quorate.store.transports.pbft import quorum_connection, watches
@@ -59,7 +59,7 @@ async def follow(world: World, cluster: SimulatedCluster, client: AsyncClient) -
 
 @pytest.fixture(autouse=True)
 def small_limits(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(messages, "PAGE_MAX", 2)
+    monkeypatch.setattr(limits, "PAGE_MAX", 2)
     monkeypatch.setattr(watches, "UNCONFIRMED_BYTES_MAX", UNCONFIRMED_BYTES)
 
 
@@ -79,7 +79,7 @@ def test_without_its_guard_a_flood_takes_the_memory_of_the_client() -> None:
 def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None:
     def frame(id: int, value: bytes) -> bytes:
         event = b"k", (value, 2, 2, 1, 0), 2, None
-        return messages.encode(messages.Changes(id, 2, False, [event], False, 0))
+        return framing.encode(messages.Changes(id, 2, False, [event], False, 0))
 
     async def bytes_kept() -> int:
         sent: dict[str, Any] = {}
@@ -270,9 +270,9 @@ def test_a_push_full_of_progress_does_not_block_the_event_loop() -> None:
             client.begin(messages.Watch(id=id, start=b"k", end=b"l", since=1))
             client.on_response(messages.Changes(id, 1, False, [], True, 0))
         event = b"k", (b"v", 2, 2, 1, 0), 2, None
-        change = messages.encode(messages.Changes(1, 2, False, [event], False, 0))
+        change = framing.encode(messages.Changes(1, 2, False, [event], False, 0))
         client.on_message("r1", Push(sent["r1"].feed, 0, change))
-        flood = 500 * messages.encode(messages.Progress(1, 0))
+        flood = 500 * framing.encode(messages.Progress(1, 0))
         client.on_message("r4", Push(sent["r4"].feed, 0, flood))
         client.on_message("r4", Push(sent["r4"].feed, len(flood), change))
         iterations = 0
@@ -298,7 +298,7 @@ def test_pushes_that_wait_for_their_turn_count_towards_the_memory_of_a_feed(
         client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, lambda _: None)
         client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
         client.on_response(messages.Changes(1, 1, False, [], True, 0))
-        frame = messages.encode(messages.Progress(1, 0))
+        frame = framing.encode(messages.Progress(1, 0))
         data, feed = 10_000 // len(frame) * frame, sent["r4"].feed
         for number in range(pushes):
             client.on_message("r4", Push(feed, number * len(data), data))

@@ -12,7 +12,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.store.api import messages
+from quorate.store.api import limits
 from quorate.store.api.errors import (
     IncompatibleVersion,
     Unavailable,
@@ -67,7 +67,7 @@ def test_an_existing_store_is_found_and_not_replaced(url: PostgresUrl) -> None:
     assert not asyncio.run(admin.store_exists(replace(url, store="other")))
     with pytest.raises(UsageError):
         asyncio.run(admin.install_store(url, StateMachine()))
-    assert asyncio.run(admin.load_store(url)).quota_bytes == messages.STORE_BYTES_MAX
+    assert asyncio.run(admin.load_store(url)).quota_bytes == limits.STORE_BYTES_MAX
 
 
 @pytest.mark.external

@@ -15,7 +15,7 @@ import pytest
 
 import quorate
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.store_format import RELEASE
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres import admin, connection, schema, sharing, sql_table
@@ -501,6 +501,6 @@ def test_no_program_is_excluded_by_a_format_that_the_command_cannot_apply(databa
     url = PostgresUrl.parse(role_url(database))
     asyncio.run(admin.install_store(url, StateMachine()))
     with pytest.raises(quorate.IncompatibleVersion):
-        asyncio.run(admin.exclude_older_programs(url, messages.FORMAT_MAX))
+        asyncio.run(admin.exclude_older_programs(url, limits.FORMAT_MAX))
     with client_of(database) as client:
         client.put("x", "1")

@@ -6,7 +6,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.transports.postgres.notifications import (
     CHANNELS_MAX,
     EVERYONE,
@@ -57,7 +57,7 @@ def test_a_quiet_transaction_is_encoded_like_any_other_but_notifies_nobody() -> 
     operations: list[messages.Operation] = [messages.Put(b"a", b""), messages.Delete(b"b")]
     operations.append(messages.Range(b"d", b"e"))
     quiet = messages.QuietTxn([], operations)
-    assert messages.encode_body(quiet) == messages.encode_body(messages.Txn([], operations))
+    assert framing.encode_body(quiet) == framing.encode_body(messages.Txn([], operations))
     write = messages.Write(1, 1, 1, 0, [quiet, messages.Put(b"c", b"")])
     assert list(expected_keys([write], mock.Mock())) == [b"c"]
     assert missed_channels([b"a", b"b", b"d"], [write], ()) == channels_of_keys([b"d"])

@@ -7,7 +7,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.store_format import RELEASE
 from quorate.store.state.rules import CLOSED_MS
 from quorate.store.state.state_machine import StateMachine
@@ -120,7 +120,7 @@ def test_only_the_latest_digests_are_kept() -> None:
 
 def test_an_epoch_change_renews_a_lock_for_the_grace_period_and_a_key_for_its_ttl() -> None:
     machine = StateMachine()
-    lock = messages.LEASED_PREFIXES[0] + b"it"
+    lock = key_layout.LEASED_PREFIXES[0] + b"it"
     run(machine, *(messages.Put(key, b"", ttl_ms=HOUR_MS) for key in (lock, b"key")))
     copy = StoreCopy(machine, 1, EPOCH, head_with(grace_ms=20))
     change = DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, epoch=epochs.new_epoch(NOW_MS))

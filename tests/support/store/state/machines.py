@@ -5,15 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from quorate import Item, RequestFailed
-from quorate.store.api.messages import (
-    PAGE_BYTES,
-    Command,
-    OpenSession,
-    Put,
-    Range,
-    SetUser,
-    Write,
-)
+from quorate.store.api.limits import PAGE_BYTES
+from quorate.store.api.messages import Command, OpenSession, Put, Range, SetUser, Write
 from quorate.store.api.users import User
 from quorate.store.replication.backup_streams import snapshot_parts
 from quorate.store.state.log_entry import Entry, EntryKind, Stamp

@@ -9,7 +9,8 @@ from unittest import mock
 
 import msgspec
 
-from quorate.store.api.messages import FrameReader, FromClient, Hello, encode
+from quorate.store.api.framing import FrameReader, encode
+from quorate.store.api.messages import FromClient, Hello
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connection import ReplicaConnection
 from quorate.store.transports.native.leader_search import LeaderSearch

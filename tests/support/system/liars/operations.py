@@ -14,7 +14,7 @@ from quorate.protocols.byzantine.pbft.messages import Checkpoint, Reply, Request
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.message_codec import Envelope
 from quorate.server.replica import Server
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.api.pbft import signed_config
 from quorate.store.api.pbft.signatures import public_key
 from quorate.store.transports.pbft.client_auth import ClientAuth
@@ -127,11 +127,11 @@ def reports_nonsense(server: Server) -> None:
     """Report that it leads, is far ahead, knows other members, and that the others are wrong."""
     escape = "\x1b[2J" + "x" * 10_000
 
-    def forge(report: messages.Report) -> messages.Report:
+    def forge(report: status_report.Report) -> status_report.Report:
         others = {node: dict.fromkeys(its, "bad") for node, its in report.checkpoints.items()}
         return replace(
             report,
-            role=messages.ReplicaRole.PRIMARY,
+            role=status_report.ReplicaRole.PRIMARY,
             leader=report.node,
             ballot="999",
             applied=1 << 60,
@@ -142,7 +142,8 @@ def reports_nonsense(server: Server) -> None:
             clock=math.nan,
             certificate_expires=math.inf,
             warning=escape,
-            events=[messages.OperatorEvent(math.inf, messages.EventKind.DISK, escape)] * 500,
+            events=[status_report.OperatorEvent(math.inf, status_report.EventKind.DISK, escape)]
+            * 500,
             checkpoints=others | {report.node: report.checkpoints[report.node]},
         )
 

@@ -18,7 +18,7 @@ from quorate.protocols.byzantine.pbft.messages import (
     Reply,
 )
 from quorate.server.replica import Server
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from support.system.liars.forgery import instead, replicator_of, rewrites
 
 FAR_AHEAD = 1_000_000
@@ -42,7 +42,7 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
             return true
         queries = msgspec.msgpack.decode(read.op, type=list[messages.Query])
         answers = msgspec.msgpack.decode(true.result, type=list[messages.ReadResponse])
-        return replace(true, result=messages.encode_body(list(map(forged, queries, answers))))
+        return replace(true, result=framing.encode_body(list(map(forged, queries, answers))))
 
     replicator.reads.reply = reply  # type: ignore[method-assign]
 

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Checkpoint, Fetch, Reply, State, Status
 from quorate.server.replica import Server
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.store.replication.pbft import fetcher, merkle, state_tree
 from quorate.store.replication.pbft.merkle import InnerNode, Leaf
@@ -141,7 +141,7 @@ def offers_a_false_backup(server: Server) -> None:
         part = checkpoints.offer_backup(client)
         tree = _forged_tree(checkpoints._state.tree)
         checkpoints.server.offer(client, tree)
-        lies[messages.encode_body([part])] = messages.encode_body([replace(part, body=tree.digest)])
+        lies[framing.encode_body([part])] = framing.encode_body([replace(part, body=tree.digest)])
         return part
 
     def forge(reply: Reply, send: Send) -> None:

@@ -26,7 +26,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate import AsyncClient, ServiceError
-from quorate.store.api.messages import Report
+from quorate.store.api.status_report import Report
 from support.system.workload import bank, replicas
 from support.system.workload.backups import Backups
 from support.system.workload.journal import Journal

@@ -9,7 +9,8 @@ from collections.abc import Callable
 from quorate import ServiceError
 from quorate.admin.reconfigure import reconfigure, reports_by_node
 from quorate.errors import UsageError
-from quorate.store.api.messages import MemberAction, MemberRole, Reconfigure, Report
+from quorate.store.api.messages import MemberAction, Reconfigure
+from quorate.store.api.status_report import MemberRole, Report
 from support.system.workload.setting import Setting, Violated
 
 POLL_S = 0.2

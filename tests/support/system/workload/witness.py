@@ -15,7 +15,7 @@ from typing import Any
 from quorate import AsyncClient, Key, RequestFailed
 from quorate.protocols.byzantine.pbft.messages import Ordered
 from quorate.server.replica import Server
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication.pbft import state_tree
 from quorate.store.replication.pbft.merkle import InnerNode
 from quorate.store.replication.pbft.replicator import PbftReplicator

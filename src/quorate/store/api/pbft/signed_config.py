@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.auth_tokens import hash_token, signing_key
 from quorate.store.api.pbft.signatures import Purpose, is_signed, public_key, sign
 from quorate.store.config.files import KEY_BYTES, Config, Members, without_defaults
@@ -37,7 +37,7 @@ def encode_config(members: Members) -> bytes:
     """Encode a signed configuration for the network; b"" if the cluster has no operator."""
     if not members.operator:
         return b""
-    return messages.encode_body(_content(members) | {"signature": members.signature})
+    return framing.encode_body(_content(members) | {"signature": members.signature})
 
 
 def decode_config(encoded: bytes, operator: str) -> Members | None:

@@ -7,7 +7,7 @@ import asyncio
 from quorate.kernel import NodeId
 from quorate.protocols.paxos.reconfigurable_paxos import Replica
 from quorate.runtime import Node
-from quorate.store.api.messages import EventKind
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication.operator_events import OperatorEvents
 
 RECONNECT_BEATS = 1.5

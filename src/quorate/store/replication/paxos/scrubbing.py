@@ -18,7 +18,7 @@ from quorate._util.files import open_file
 from quorate._util.tasks import TaskSet
 from quorate.errors import StorageError
 from quorate.runtime import Node, wal_segment
-from quorate.store.api.messages import ScrubStatus
+from quorate.store.api.status_report import ScrubStatus
 from quorate.store.replication.log_compaction import Compactor
 from quorate.store.replication.snapshots import SnapshotStore
 

@@ -13,7 +13,7 @@ from quorate.errors import QuorateError, StorageError
 from quorate.kernel import Message, NodeId
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.runtime import Node
-from quorate.store.api.messages import EventKind, SnapshotTransfer
+from quorate.store.api.status_report import EventKind, SnapshotTransfer
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.store.state.state_machine import StateMachine

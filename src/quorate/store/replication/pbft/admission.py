@@ -13,7 +13,7 @@ from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId
 from quorate.protocols.byzantine.pbft.messages import Read, Request
 from quorate.runtime.client_frames import ClientPolicy
-from quorate.store.api.messages import ELEMENTS_MAX
+from quorate.store.api.limits import ELEMENTS_MAX
 from quorate.store.api.pbft.credentials import (
     BATCH_CONTAINERS_MAX,
     REQUESTS_MAX,

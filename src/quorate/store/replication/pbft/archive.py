@@ -28,8 +28,8 @@ from quorate._util.tasks import TaskSet
 from quorate._util.type_preparation import prepared
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
-from quorate.store.api.messages import EventKind
 from quorate.store.api.pbft.credentials import CHECKPOINT_INTERVAL, WINDOW
+from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.pbft import state_tree

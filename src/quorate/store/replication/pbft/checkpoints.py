@@ -19,8 +19,9 @@ from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Executed, Ordered, Restored, StateNeeded
 from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime import Node
-from quorate.store.api.messages import EventKind, SnapshotPart, SnapshotTransfer
+from quorate.store.api.messages import SnapshotPart
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.status_report import EventKind, SnapshotTransfer
 from quorate.store.config.files import Config
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.pbft import state_tree

@@ -19,8 +19,8 @@ from typing import NamedTuple
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.store.api.messages import SnapshotTransfer
 from quorate.store.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces, Pieces
+from quorate.store.api.status_report import SnapshotTransfer
 from quorate.store.replication.pbft import merkle
 from quorate.store.replication.pbft.merkle import InnerNode, Node
 from quorate.store.replication.pbft.state_tree import read_record

@@ -9,7 +9,8 @@ from __future__ import annotations
 from quorate.kernel import Message
 from quorate.protocols.byzantine.pbft.messages import Read, ReadReply, Reply, Request
 from quorate.store.api.errors import IncompatibleVersion
-from quorate.store.api.messages import ErrorResponse, encode_body
+from quorate.store.api.framing import encode_body
+from quorate.store.api.messages import ErrorResponse
 from quorate.store.api.store_format import FIRST_FORMAT
 from quorate.store.replication.pbft.execution import decode_requests
 

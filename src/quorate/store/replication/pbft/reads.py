@@ -15,7 +15,7 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.type_preparation import prepared
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Read, ReadReply
-from quorate.store.api import messages
+from quorate.store.api import framing, messages
 from quorate.store.api.errors import RequestFailed
 from quorate.store.api.pbft.reads import without_revision
 from quorate.store.api.store_format import is_within
@@ -69,9 +69,9 @@ class FastReads:
             if not is_within(self._machine.format, query):
                 return None  # as a replica does that cannot decode the query
             response = self._executor.read(self._admit(client, query), budget)
-            encoded = messages.encode_body(without_revision(query, response))
+            encoded = framing.encode_body(without_revision(query, response))
             room -= len(encoded)
             if room < 0:
                 return None
             responses.append(msgspec.Raw(encoded))
-        return messages.encode_body(responses)
+        return framing.encode_body(responses)

@@ -10,7 +10,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate._util.backoff import Backoff
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.errors import Code, Compacted, ServiceError, Unavailable, error_for
 from quorate.store.api.messages import NO_REVISION, Relation, Target
 from quorate.store.etcd import schema
@@ -223,7 +223,7 @@ def _unique_end(end: bytes) -> bytes:
     if end.endswith(b"\0"):
         return end + b"\0" * 8 + secrets.token_bytes(8)
     below = end[:-1] + bytes([end[-1] - 1]) if end else b""
-    return below + b"\xff" * messages.KEY_BYTES_MAX + secrets.token_bytes(8)
+    return below + b"\xff" * limits.KEY_BYTES_MAX + secrets.token_bytes(8)
 
 
 def _event(event: schema.Event) -> messages.WatchEvent:

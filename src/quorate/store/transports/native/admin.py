@@ -11,7 +11,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.store.api import messages
+from quorate.store.api import messages, status_report
 from quorate.store.api.errors import (
     RequestFailed,
     ServiceError,
@@ -33,30 +33,30 @@ from quorate.store.transports.replica_status import ReplicaStatus
 STATUS_TIMEOUT_S = 2.0
 
 
-def reports_in(statuses: Iterable[ReplicaStatus]) -> list[messages.Report]:
+def reports_in(statuses: Iterable[ReplicaStatus]) -> list[status_report.Report]:
     """Return the reports of the replicas that responded."""
     return [status.report for status in statuses if status.report]
 
 
 async def status(
     endpoint: str, timeout_s: float = STATUS_TIMEOUT_S, *, credentials: Credentials = NO_CREDENTIALS
-) -> messages.Report:
+) -> status_report.Report:
     """Query the status of the replica at `endpoint`. Raises Unavailable if it does not respond."""
     report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
     if isinstance(report, messages.ErrorResponse):
         raise report.error()
-    if not isinstance(report, messages.Report):
+    if not isinstance(report, status_report.Report):
         raise Unavailable(f"{endpoint} sent an unexpected response to a status request")
     return report
 
 
 async def collect_reports(
     endpoints: Iterable[str], timeout_s: float, *, credentials: Credentials = NO_CREDENTIALS
-) -> list[messages.Report]:
+) -> list[status_report.Report]:
     """Query these replicas concurrently, and return the reports of those that respond."""
     requests = (status(endpoint, timeout_s, credentials=credentials) for endpoint in endpoints)
     responses = await asyncio.gather(*requests, return_exceptions=True)
-    return [response for response in responses if isinstance(response, messages.Report)]
+    return [response for response in responses if isinstance(response, status_report.Report)]
 
 
 async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
@@ -67,7 +67,7 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
     """
     cluster, credentials = connection.cluster, connection.credentials
     found: dict[Address, ReplicaStatus] = {}
-    reports: list[messages.Report] = []
+    reports: list[status_report.Report] = []
     unasked = list(connection.endpoints)
     while unasked:
         statuses = await asyncio.gather(
@@ -159,7 +159,7 @@ async def _leader_through(others: Sequence[str], credentials: Credentials) -> Re
     )
     responses = await asyncio.gather(*requests, return_exceptions=True)
     for via, report in zip(others, responses, strict=True):
-        if isinstance(report, messages.Report) and report.leads:
+        if isinstance(report, status_report.Report) and report.leads:
             # A leader that has just been removed has no address any more.
             endpoint = report.endpoints.get(report.node, report.node)
             return ReplicaStatus(endpoint, report, via=via, uncertainty_s=math.inf)
@@ -174,7 +174,7 @@ async def send_request(
     pin: ClusterPin | None = None,
     *,
     credentials: Credentials = NO_CREDENTIALS,
-) -> messages.Report | messages.Done | messages.ErrorResponse:
+) -> status_report.Report | messages.Done | messages.ErrorResponse:
     """Send one request to one replica, and return the response.
 
     `timeout_s` is the time that the replica gets for each step, apart from the measured round trip.

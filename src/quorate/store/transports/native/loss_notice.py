@@ -7,7 +7,7 @@ import logging
 from collections.abc import Callable
 from typing import Any
 
-from quorate.store.api import messages
+from quorate.store.api import key_layout, messages
 from quorate.store.api.errors import WritesLost
 
 log = logging.getLogger("quorate")
@@ -97,8 +97,8 @@ def names_own_key(request: messages.Command | messages.Read) -> bool:
     # A lost decision of `propose` cannot be recovered: the next proposal would silently replace it.
     for key in keys:
         if key is not None and (
-            key.startswith(messages.PROPOSALS_PREFIX)
-            or not key.startswith(messages.RESERVED_PREFIX)
+            key.startswith(key_layout.PROPOSALS_PREFIX)
+            or not key.startswith(key_layout.RESERVED_PREFIX)
         ):
             return True
     return False

@@ -20,14 +20,14 @@ from typing import Any
 
 import msgspec
 
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.errors import Code, Overloaded, ServiceError, Unavailable, error_for
 from quorate.store.transports.backlog import RESEND_BACKOFF, FlushNotice, Window, no_chance_error
 from quorate.store.transports.native.connection import Link
 from quorate.store.transports.native.followers import Follower, Followers
 from quorate.store.transports.start_wait import StartWait
 
-READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
+READS_PER_FRAME_MAX = limits.FRAME_BYTES_MAX // (2 * limits.KEY_BYTES_MAX + 32)
 WINDOW_READS_MIN = 8
 WINDOW_READS_MAX = 8_192
 """The bounds of the number of reads that await a response."""

@@ -17,7 +17,7 @@ from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport
-from quorate.store.api import messages
+from quorate.store.api import framing
 from quorate.store.api.pbft.credentials import Requests, node_credentials, replica_group
 from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.store_choice import StoreChoice
@@ -78,7 +78,7 @@ class Inspector:
         """
         self._timestamp += 1
         self._results = {}
-        operation = Operation(self._name, self._timestamp, messages.encode_body(requests))
+        operation = Operation(self._name, self._timestamp, framing.encode_body(requests))
         # Sign the request: only then do the backups replace a primary that is down.
         request = Request(Signed(self._name, operation))
         with contextlib.suppress(TimeoutError):

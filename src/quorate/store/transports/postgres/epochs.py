@@ -22,7 +22,7 @@ from __future__ import annotations
 
 import secrets
 
-from quorate.store.api import messages, store_ids
+from quorate.store.api import key_layout, store_ids
 from quorate.store.api.store_format import RELEASE
 from quorate.store.api.values import prefix_end
 from quorate.store.state.cursor import LEASE
@@ -74,7 +74,7 @@ def extend_leases(machine: StateMachine, now_ms: int, grace_ms: int) -> None:
     # more than that. A lock with a TTL of an hour whose release was lost is free again soon.
     renewed_often = {
         item[LEASE]
-        for prefix in messages.LEASED_PREFIXES
+        for prefix in key_layout.LEASED_PREFIXES
         for _, item in machine.keyspace.items(prefix, prefix_end(prefix))
     }
     for lease in machine.leases.snapshot():

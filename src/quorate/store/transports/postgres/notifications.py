@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from zlib import crc32
 
-from quorate.store.api import messages
+from quorate.store.api import limits, messages
 from quorate.store.api.values import prefix_end
 from quorate.store.state.keyspace import Keyspace
 from quorate.store.state.leases import Leases
@@ -132,7 +132,7 @@ def missed_channels(
         for command in write.commands
         if type(command) is messages.Put and command.sequential
     }
-    others = (key for key in changed if key[: -messages.SEQUENCE_DIGITS] not in queues)
+    others = (key for key in changed if key[: -limits.SEQUENCE_DIGITS] not in queues)
     quiet = {
         operation.key
         for write in writes

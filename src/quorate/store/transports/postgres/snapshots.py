@@ -16,7 +16,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.type_preparation import prepared
-from quorate.store.api.messages import STORE_BYTES_MAX
+from quorate.store.api.limits import STORE_BYTES_MAX
 from quorate.store.state import state_machine
 from quorate.store.state.rules import HISTORY_BYTES_MAX, HISTORY_MAX
 from quorate.store.state.state_machine import Header, Restorer, StateMachine
