@@ -20,7 +20,7 @@ from typing import Any
 import psutil
 
 from benchmarks.machine import describe_machine
-from quorate.admin.cluster_init import init_embedded
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.store.config.embedded import node_name, replica_folder
 from quorate.store.config.location import resolve
 from support.servers.ports import free_port

@@ -17,7 +17,7 @@ import pytest
 from hypothesis import settings
 
 import quorate
-from quorate.admin import local_cluster_configs, supervisor
+from quorate.admin.setup import local_cluster_configs, supervisor
 from quorate.protocols import names
 from quorate.store.config.files import ETCD_PORT_OFFSET
 from quorate.store.replication import audit_log

@@ -27,7 +27,7 @@ from benchmarks.speed.load import Load, load, used_s
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import Unavailable

@@ -26,7 +26,7 @@ import msgspec
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.client.async_client import AsyncClient
 from quorate.runtime.disk import used_mark
 from quorate.runtime.event_loop import run

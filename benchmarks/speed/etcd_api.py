@@ -21,7 +21,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.speed.service import Etcd, load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 
 GO_SHAPES = ((1, 1), (16, 16), (64, 64), (64, 1))
 """The numbers of callers and of connections."""

@@ -22,7 +22,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.speed.service import load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.store.config.connection_string import ConnectionString
 
 SHAPES = ((1, 1), (16, 16), (64, 1))

@@ -28,7 +28,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.speed.load import load, used_s
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.errors import UsageError
 from quorate.runtime.event_loop import run
 

@@ -19,7 +19,7 @@ from typing import Annotated, Any
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.client.async_client import AsyncClient
 from quorate.runtime.event_loop import run
 from quorate.store.api.errors import Unavailable

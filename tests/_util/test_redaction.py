@@ -8,7 +8,7 @@ import pytest
 from rich.pretty import pretty_repr
 
 from quorate._util.redaction import SECRET_FIELDS
-from quorate.admin.cluster_init import NewCluster
+from quorate.admin.setup.cluster_init import NewCluster
 from quorate.client.async_users import NewToken
 from quorate.runtime import Cluster
 from quorate.store.api.messages import ForwardedIdentity, Hello

@@ -22,7 +22,7 @@ from unittest import mock
 from campaigns.verdict import conclude, summary
 from quorate import AsyncClient
 from quorate._util.progress import no_progress
-from quorate.admin.pbft_backup import copy_store
+from quorate.admin.backups.pbft_backup import copy_store
 from quorate.kernel import NodeId
 from quorate.kernel.process import messages_of
 from quorate.protocols.byzantine.pbft import Client, bounds

@@ -36,7 +36,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate._util import tls
-from quorate.admin.cluster_init import with_certificate
+from quorate.admin.setup.cluster_init import with_certificate
 from quorate.errors import UsageError
 from quorate.runtime.disk import used_mark
 from quorate.store.api.limits import PAGE_BYTES

@@ -28,7 +28,7 @@ from msgspec.structs import replace
 from campaigns.verdict import conclude, summary
 from campaigns.wrong_volumes import PRODUCTION, PaxosSite, Volume
 from quorate import AsyncClient, ServiceError
-from quorate.admin.bootstrap import StoreCreation
+from quorate.admin.setup.bootstrap import StoreCreation
 from quorate.server.main import serve
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.files import Limits, Members, Replica

@@ -32,7 +32,7 @@ from msgspec.structs import replace
 
 import quorate
 from campaigns.seeded_overload import start_pbft
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Limits, load_config
 from quorate.store.transports.native import tls_verification

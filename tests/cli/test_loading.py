@@ -123,7 +123,7 @@ import sys; sys.modules["cryptography"] = None
 import asyncio, tempfile
 from msgspec.structs import replace
 from quorate import AsyncClient
-from quorate.admin.cluster_init import replicas_on, with_keys
+from quorate.admin.setup.cluster_init import replicas_on, with_keys
 from quorate.store.config.files import Members
 from quorate.server.replica import Server
 

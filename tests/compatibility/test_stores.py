@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from campaigns.counting import stop_server
 from quorate import AsyncClient, PermissionDenied
-from quorate.admin.restore import restore
+from quorate.admin.backups.restore import restore
 from quorate.admin.store_admin import admin_of
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment

@@ -15,7 +15,7 @@ from urllib.parse import urlencode
 import pytest
 
 from quorate import LocalCluster
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from support.meta.source import ROOT
 from support.prerequisites import program
 from support.server.monitored import fetch, monitored_replica

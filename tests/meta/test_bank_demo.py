@@ -17,7 +17,7 @@ import pytest
 
 from bank_demo import choose_cluster, verify
 from examples.replicated_bank import Bank
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.store.config.addresses import DEFAULT_PORT, address
 from support.meta.source import ROOT
 from support.servers.process import Process

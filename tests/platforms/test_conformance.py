@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from quorate import LocalCluster
-from quorate.admin import supervisor
+from quorate.admin.setup import supervisor
 from support.programs import QUORATE, TIMEOUT, output_of
 from support.system.conformance.backends import DIFFERENCES, Backend
 from support.system.conformance.suite import run_suite

@@ -19,7 +19,7 @@ from quorate._util import tls
 from quorate._util.garbage_collection import gc_disabled
 from quorate._util.scheduling import Meter
 from quorate.admin.dashboard.server import DashboardServer
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.runtime.connections import PeerConnection
 from quorate.runtime.event_loop import run
 from quorate.server import monitoring

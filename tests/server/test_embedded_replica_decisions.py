@@ -19,7 +19,7 @@ from msgspec.structs import replace
 
 from quorate import UsageError
 from quorate._platform import local_sockets
-from quorate.admin.cluster_init import init_embedded
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.errors import DataLost, StorageError
 from quorate.server import embedded_replica
 from quorate.server.attached_programs import AttachedPrograms

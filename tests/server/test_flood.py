@@ -12,8 +12,8 @@ from campaigns.hostile.attacker import TARGETS, attacked_cluster
 from campaigns.hostile.flood import flood
 from campaigns.hostile.fuzzer import load_corpus
 from campaigns.hostile.payloads import SHAPES, Wire
-from quorate.admin import local_cluster_configs
-from quorate.admin.cluster_init import with_keys
+from quorate.admin.setup import local_cluster_configs
+from quorate.admin.setup.cluster_init import with_keys
 from quorate.store.config.files import Members
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.errors import DataLost, StorageError
 from quorate.runtime.disk import Disk, open_directory
 from quorate.server.folder_daemon import folder_config

@@ -10,7 +10,7 @@ import pytest
 
 from quorate.admin.doctor.cluster import diagnose
 from quorate.admin.doctor.findings import FindingCode
-from quorate.admin.reconfigure import reconfigure, reports_by_node
+from quorate.admin.members.reconfigure import reconfigure, reports_by_node
 from quorate.server.relay import relay
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.transports.kinds import find_target

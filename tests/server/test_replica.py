@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.errors import DataLost
 from quorate.server import replica
 from quorate.server.main import run_replica

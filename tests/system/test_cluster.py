@@ -15,7 +15,7 @@ import msgspec
 import pytest
 
 from quorate import InvalidArgument
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import run as quorate
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client

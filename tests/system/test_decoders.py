@@ -27,8 +27,8 @@ from hypothesis import example, given, settings
 
 from quorate import IncompatibleVersion, InvalidArgument
 from quorate._util.decoding import DECODE_ERRORS, decode_json
-from quorate.admin.cluster_init import replicas_on, with_keys
-from quorate.admin.force_new_cluster import salvage
+from quorate.admin.backups.force_new_cluster import salvage
+from quorate.admin.setup.cluster_init import replicas_on, with_keys
 from quorate.errors import BadMessage, InvalidType, StorageError, UsageError
 from quorate.protocols.byzantine.pbft.messages import Read, group_of
 from quorate.protocols.paxos import multi_paxos
@@ -112,7 +112,7 @@ NOT_FUZZED = {
     "store/api/attachment.py": "decodes only what processes of the same user send locally",
     "store/api/lock_values.py": "what other processes have written goes through `decode_json`",
     "recipes/objects/calls/idempotency.py": "`campaigns.decoders` fuzzes the records of keys",
-    "admin/object_export.py": "`campaigns.decoders` fuzzes the files",
+    "admin/objects/object_export.py": "`campaigns.decoders` fuzzes the files",
     "recipes/objects/schema/stored_schema.py": "`campaigns.decoders` fuzzes schemas",
     "recipes/objects/maintenance/control.py": "`test_control` shows a field that is not JSON",
     "_util/type_preparation.py": "it decodes nothing",
@@ -125,7 +125,7 @@ NOT_FUZZED = {
     "store/transports/postgres/link.py": "it decodes what it has just encoded",
     "store/transports/postgres/sql_table.py": "decodes only what our own SQL function has built",
     "store/transports/postgres/snapshots.py": "the parts are those of the snapshots fuzzed below",
-    "admin/rotation.py": "reads only its own plan, beside the CA's key",
+    "admin/credentials/rotation.py": "reads only its own plan, beside the CA's key",
     "store/config/trust.py": "reads only the certificates among the operator's own files",
 }
 
@@ -502,7 +502,7 @@ def log_file(data: bytes, directory: Path) -> None:
     Wal(directory / "data", cluster="c", initial=initial_state(config_of())).close()
 
 
-@fuzzed("admin/force_new_cluster.py", log_records, UsageError)
+@fuzzed("admin/backups/force_new_cluster.py", log_records, UsageError)
 def salvaged_log(data: bytes, directory: Path) -> None:
     (directory / "000000000002.wal").write_bytes(segment(*bodies_in(data)) + bytes(1024))
     with contextlib.suppress(UsageError):  # even the sample lacks its snapshot

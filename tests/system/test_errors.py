@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.store.api.errors import error_for
 from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.config.files import load_config

@@ -12,7 +12,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError, WritesLost
-from quorate.admin.backup import save_store
+from quorate.admin.backups.backup import save_store
 from quorate.admin.store_admin import admin_of
 from quorate.server import generation_check
 from quorate.server.main import serve

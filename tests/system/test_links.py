@@ -11,10 +11,10 @@ import pytest
 
 from quorate import Client
 from quorate._util import files
-from quorate.admin.backup import save_store
-from quorate.admin.cluster_init import init_cluster
-from quorate.admin.force_new_cluster import salvage
-from quorate.admin.restore import restore
+from quorate.admin.backups.backup import save_store
+from quorate.admin.backups.force_new_cluster import salvage
+from quorate.admin.backups.restore import restore
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.errors import QuorateError
 from quorate.runtime.disk import used_mark
 from quorate.runtime.wal import Wal

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from quorate import Client, LocalCluster
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
+from quorate.admin.setup.supervisor import Supervisor
 from quorate.admin.status import cluster_status
-from quorate.admin.supervisor import Supervisor
 from quorate.store.transports.kinds import find_target
 from support.system.failover import wait_for_settled_leader
 from support.waiting import HANG_S, wait_until

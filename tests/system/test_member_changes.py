@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate import OutcomeUnknown, Unavailable
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.members.reconfigure import reconfigure
 from quorate.client.async_client import AsyncClient
 from quorate.store.api.messages import (
     ErrorResponse,

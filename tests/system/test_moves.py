@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from campaigns.wrong_volumes import PRODUCTION, WAIT_MAX_S, PaxosSite, Volume
 from quorate import AsyncClient, LocalCluster, Unavailable
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.members.reconfigure import reconfigure
 from quorate.cli import run
 from quorate.protocols.paxos.reconfigurable_paxos import disk
 from quorate.runtime.node import Node

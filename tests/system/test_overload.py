@@ -14,8 +14,8 @@ from campaigns.seeded_overload import start_pbft
 from campaigns.seeded_surges import Job, Store, crowd, surge
 from quorate import AsyncClient, Overloaded, ServiceError
 from quorate._util.load_monitor import LoadMonitor
-from quorate.admin.backup import back_up_from_leader
-from quorate.admin.pbft_backup import back_up_pbft
+from quorate.admin.backups.backup import back_up_from_leader
+from quorate.admin.backups.pbft_backup import back_up_pbft
 from quorate.store.replication.paxos.replicator import PaxosReplicator
 from quorate.store.transports.backlog import Window
 from quorate.store.transports.kinds import find_target

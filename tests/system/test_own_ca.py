@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, TlsError
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.store.config.files import Tls, load_config
 from support.prerequisites import program
 from support.simulator import World, simulate

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Unsupported
-from quorate.admin.cluster_init import init_cluster
-from quorate.admin.pbft_rekey import OperatorFiles
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.credentials.pbft_rekey import OperatorFiles
+from quorate.admin.members.reconfigure import reconfigure
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.cli.service.certs import issue_command
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.api.pbft.signed_config import is_genuine

@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from campaigns.wrong_volumes import PRODUCTION, Volume
 from campaigns.wrong_volumes_pbft import PbftSite, scenario
 from quorate import AsyncClient, LocalCluster, Unavailable, UsageError, WritesLost
-from quorate.admin.bootstrap import StoreCreation
 from quorate.admin.doctor.findings import FindingCode
+from quorate.admin.setup.bootstrap import StoreCreation
 from quorate.admin.status import cluster_status
 from quorate.admin.store_admin import admin_of
 from quorate.store.api.pbft.labels import Stage

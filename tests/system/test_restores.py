@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate import Unavailable, WritesLost
-from quorate.admin.bootstrap import StoreCreation
+from quorate.admin.setup.bootstrap import StoreCreation
 from quorate.admin.store_admin import admin_of
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.recipes.keys.transaction import AsyncTransaction

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.errors import UsageError
 from quorate.store.config import environment
 from quorate.store.config.files import Config, Limits, Timing, load_config, save_config

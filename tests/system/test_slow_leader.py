@@ -17,7 +17,7 @@ import pytest
 from quorate import AsyncClient
 from quorate.admin.doctor.collect import examine_replicas
 from quorate.admin.doctor.findings import FindingCode
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.members.reconfigure import reconfigure
 from quorate.admin.status import cluster_status
 from quorate.runtime import Node
 from quorate.store.api.messages import MemberAction, Reconfigure

@@ -12,7 +12,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, InvalidArgument, OutcomeUnknown, Unavailable
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.protocols.paxos.reconfigurable_paxos import replica as paxos_replica
 from quorate.store.config.files import load_config
 from quorate.store.replication import log_compaction

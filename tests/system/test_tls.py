@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from quorate import AsyncClient, Client, LocalCluster, TlsError, Unauthenticated
 from quorate._util import tls
 from quorate._util.files import write_file
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.server.auth import Principal

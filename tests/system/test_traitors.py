@@ -12,7 +12,7 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.speed.recorded_user import User
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import run as quorate
 from quorate.cli.service.serve import ALLOW_BYZANTINE
 from quorate.client.async_client import AsyncClient

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.admin import status
-from quorate.admin.retirement import retire
+from quorate.admin.backups.retirement import retire
 from quorate.admin.status import StatusTable
 from quorate.store.api.errors import (
     IncompatibleVersion,
@@ -92,13 +92,13 @@ class StoreAdmin(Generic[T]):
 
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
         """Create this store from a backup, if it is named by a URL. Folders and clusters are
-        created from files instead; see `admin.restore`."""
+        created from files instead; see `admin.backups.restore`."""
         raise Unsupported(
             f"cannot restore into {self.target.name}; pass a new folder or a postgresql:// URL"
         )
 
     async def retire(self, timeout_s: float) -> None:
-        """Make the store reject everything but backups, for good. See `admin.retirement`."""
+        """Make the store reject everything but backups, for good. See `backups.retirement`."""
         raise self.target.unsupported("`quorate backup`")
 
     async def raise_format(self, format: int, timeout_s: float) -> bool:
@@ -131,7 +131,7 @@ class NativeAdmin(StoreAdmin[NativeTarget]):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.backup import back_up_from_leader
+        from quorate.admin.backups.backup import back_up_from_leader
 
         return await back_up_from_leader(self.target.connector(), file, timeout_s, on_progress)
 
@@ -172,7 +172,7 @@ class PbftAdmin(NativeAdmin):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.pbft_backup import back_up_pbft
+        from quorate.admin.backups.pbft_backup import back_up_pbft
 
         self.target.check_client()
         return await back_up_pbft(self.target.connector(), file, timeout_s, on_progress)
@@ -229,7 +229,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.backup import save_store
+        from quorate.admin.backups.backup import save_store
         from quorate.store.transports.postgres.admin import load_store
 
         deadline = time.monotonic() + timeout_s
@@ -242,7 +242,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
             await asyncio.sleep(RETRY_S)
 
     async def partial_backup(self, file: Path) -> BackupInfo:
-        from quorate.admin.backup import save_store
+        from quorate.admin.backups.backup import save_store
         from quorate.store.transports.postgres.admin import load_store
 
         return save_store(await load_store(self.target.url, partial=True), self.target.name, file)

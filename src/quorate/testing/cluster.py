@@ -15,8 +15,8 @@ import msgspec
 
 from quorate._util.clock import use_boot_clock
 from quorate._util.contexts import needs_with
-from quorate.admin.local_cluster import LocalCluster
-from quorate.admin.supervisor import LEADER_TIMEOUT_S
+from quorate.admin.setup.local_cluster import LocalCluster
+from quorate.admin.setup.supervisor import LEADER_TIMEOUT_S
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.kernel import NodeId

@@ -12,8 +12,8 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from quorate import Client
-from quorate.admin.cluster_init import init_cluster
-from quorate.admin.supervisor import Supervisor
+from quorate.admin.setup.cluster_init import init_cluster
+from quorate.admin.setup.supervisor import Supervisor
 from quorate.sql import Outbox, OutboxMessage, create_outbox
 from support.dashboard import dashboard, retire
 from support.recipes.bank import Bank

@@ -22,8 +22,8 @@ import pydantic
 from msgspec import Raw, msgpack
 
 from quorate import IncompatibleVersion
-from quorate.admin import object_export, object_import
-from quorate.admin.object_export import MachineExport, ObjectExport, encode_export
+from quorate.admin.objects import object_export, object_import
+from quorate.admin.objects.object_export import MachineExport, ObjectExport, encode_export
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
 from quorate.recipes.codec import Codec, KeyCodec
 from quorate.recipes.codec.schema import Schema

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from campaigns.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from campaigns.differential.sequences import Step, sequence
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.server.replica import Server
 from quorate.store.config.files import load_config
 from support.server.etcd_wire import GrpcClient

@@ -36,7 +36,7 @@ from campaigns.hostile.payloads import (
 )
 from quorate import LocalCluster
 from quorate._util import tls
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.kernel import Authenticated
 from quorate.protocols.byzantine.pbft.messages import Read, Request
 from quorate.protocols.byzantine.pbft.state import Operation

@@ -23,7 +23,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate import LocalCluster
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 
 MEMORY_MIB = 256
 OPEN_MAX = 900

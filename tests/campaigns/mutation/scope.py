@@ -58,7 +58,7 @@ PARTS = {
             "store/replication/test_memory_limit.py",
             "store/replication/test_*_check.py",
             "store/api/test_published_revision.py",
-            "admin/test_bootstrap.py",
+            "admin/setup/test_bootstrap.py",
             "system/test_failover.py",
             "system/test_slow_leader.py",
             "system/test_wrong_*.py",
@@ -105,8 +105,8 @@ PARTS = {
             "recipes/state_machines",
             "recipes/codec",
             "recipes/keys/test_consensus.py",
-            "admin/test_field_removal.py",
-            "admin/test_object_check.py",
+            "admin/objects/test_field_removal.py",
+            "admin/objects/test_object_check.py",
             "client/test_housekeeping.py",
             "store/api/test_published_revision.py",
             "testing/test_frozen_time.py",
@@ -118,10 +118,10 @@ PARTS = {
     "object-tools": Part(
         (
             "admin/doctor/objects.py",
-            "admin/field_removal.py",
-            "admin/object_check.py",
-            "admin/object_export.py",
-            "admin/object_import.py",
+            "admin/objects/field_removal.py",
+            "admin/objects/object_check.py",
+            "admin/objects/object_export.py",
+            "admin/objects/object_import.py",
             "recipes/codec/schema_changes.py",
             "recipes/objects/single_transaction.py",
             "client/assignment_guard.py",
@@ -131,8 +131,8 @@ PARTS = {
             "server/object_scan.py",
         ),
         (
-            "admin/test_field_removal.py",
-            "admin/test_object_*.py",
+            "admin/objects/test_field_removal.py",
+            "admin/objects/test_object_*.py",
             "recipes/codec/test_schema_changes.py",
             "client/test_object_handles.py",
             "recipes/objects/maintenance/test_examination.py",
@@ -160,7 +160,7 @@ PARTS = {
     # Embedded replicas, and how a client finds the members of its cluster.
     "embedded": Part(
         (
-            "admin/connection_update.py",
+            "admin/members/connection_update.py",
             "server/attached_programs.py",
             "server/embedded_replica.py",
             "store/config/connection_string.py",
@@ -170,7 +170,7 @@ PARTS = {
         ),
         # A mutant does not reach other processes, so tests that start replicas are left out.
         (
-            "admin/test_connection_update.py",
+            "admin/members/test_connection_update.py",
             "server/test_embedded_replica_decisions.py",
             "store/config/test_cluster_secret.py",
             "store/config/test_connection_string.py",
@@ -181,9 +181,13 @@ PARTS = {
     ),
     # How an operator creates a store, and how PBFT replicas and their clients recognize it.
     "bootstrap": Part(
-        ("admin/bootstrap.py", "store/api/pbft/labels.py", "store/transports/pbft/store_choice.py"),
         (
-            "admin/test_bootstrap.py",
+            "admin/setup/bootstrap.py",
+            "store/api/pbft/labels.py",
+            "store/transports/pbft/store_choice.py",
+        ),
+        (
+            "admin/setup/test_bootstrap.py",
             "store/replication/pbft/test_store_check.py",
             "store/transports/pbft/test_store_choice.py",
             "system/test_pbft_volumes.py",

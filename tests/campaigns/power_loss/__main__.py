@@ -23,7 +23,7 @@ import psutil
 
 from campaigns.power_loss.disks import TOOLS, Disk, tool
 from campaigns.power_loss.ledger import Contents, Event, Ledger
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.store.config.files import Protocol
 from support.system.embedded import bootstrap
 from support.waiting import wait_until

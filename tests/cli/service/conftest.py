@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.client.blocking.client import Client
 from support.cli.service.processes import Spawn
 from support.waiting import HANG_S

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import run
 from quorate.store.api.status_report import Report
 from support.system.reports import wait_for_report

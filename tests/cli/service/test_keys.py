@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Key
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.client.blocking.client import Client

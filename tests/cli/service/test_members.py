@@ -12,9 +12,9 @@ import msgspec
 import pytest
 
 from quorate._util import terminal
-from quorate.admin import reconfigure
-from quorate.admin.cluster_init import init_cluster, replicas_on, with_keys
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.members import reconfigure
+from quorate.admin.setup.cluster_init import init_cluster, replicas_on, with_keys
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
 from quorate.store.api.errors import Unavailable

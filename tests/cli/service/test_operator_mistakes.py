@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorate import Client, InvalidValue, LocalCluster
-from quorate.admin.cluster_init import init_cluster
+from quorate.admin.setup.cluster_init import init_cluster
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.store.config.files import read_config
 from support.waiting import HANG_S

@@ -16,7 +16,7 @@ from signal import SIGHUP, SIGINT, SIGTERM
 import pytest
 
 from quorate import Client, Unauthenticated, UsageError
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from support.cli.runner import Quorate
 from support.waiting import HANG_S, wait_until
 

@@ -20,7 +20,7 @@ import pytest
 import quorate
 from quorate import UsageError
 from quorate._util.fork import ProcessToken
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client
 from quorate.recipes.locks.fencing.tokens import fence_headers

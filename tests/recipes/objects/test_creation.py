@@ -12,9 +12,9 @@ import pydantic
 import pytest
 
 import quorate
-from quorate.admin.object_check import check_object
-from quorate.admin.object_export import export_object
-from quorate.admin.object_import import import_object
+from quorate.admin.objects.object_check import check_object
+from quorate.admin.objects.object_export import export_object
+from quorate.admin.objects.object_import import import_object
 from quorate.recipes.objects import single_transaction
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.schema.definition import definition_of

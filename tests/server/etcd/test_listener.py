@@ -14,7 +14,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import LocalCluster
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.server.etcd import api

@@ -16,7 +16,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, StorageError, StoreRetired
-from quorate.admin.retirement import retire
+from quorate.admin.backups.retirement import retire
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.log import MachineLog

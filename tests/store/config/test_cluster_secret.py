@@ -13,7 +13,7 @@ from unittest import mock
 import pytest
 
 from quorate import Client, UsageError
-from quorate.admin.cluster_init import init_embedded
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.store.config import embedded

@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.client.blocking.client import Client
 from quorate.errors import UsageError

@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate._platform import files
-from quorate.admin.backup import save_store
+from quorate.admin.backups.backup import save_store
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.errors import UsageError
 from quorate.store.api.messages import Put

@@ -9,7 +9,7 @@ from dataclasses import field, make_dataclass
 from typing import Any
 
 import quorate
-from quorate.admin.field_removal import delete_fields
+from quorate.admin.objects.field_removal import delete_fields
 from quorate.recipes.codec.schema_changes import Migration
 from quorate.recipes.codec.schema_check import check_fields
 from quorate.recipes.objects.calls.runner import Runner

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.server.monitoring import serving
 from quorate.server.replica import Server
 from quorate.store.config.files import CONNECTION_FILE, load_config

@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 import sys
 
-from quorate.admin import local_cluster_configs
+from quorate.admin.setup import local_cluster_configs
 from quorate.store.config.files import ETCD_PORT_OFFSET
 from support.paths import TESTS
 from support.servers.ports import OFFSETS, STRIDE, WORKERS_MAX, free_port, own_block

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Mapping
 from functools import partial
 from pathlib import Path
 
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.cli.service.serve import as_byzantine
 from quorate.kernel import NodeId
 from quorate.server.replica import Server

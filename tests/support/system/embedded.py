@@ -13,8 +13,8 @@ import psutil
 
 from campaigns.counting import server_of
 from quorate import Client, RequestFailed
-from quorate.admin.bootstrap import StoreCreation
-from quorate.admin.cluster_init import init_embedded
+from quorate.admin.setup.bootstrap import StoreCreation
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
 from quorate.store.transports.kinds import find_target

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from statistics import median_low
 
-from quorate.admin.connection_update import listed_members
 from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.admin.doctor.slowness import diagnose_slowness
+from quorate.admin.members.connection_update import listed_members
 from quorate.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
 from quorate.store.api.errors import IncompatibleVersion, TlsError
 from quorate.store.api.status_report import MemberRole, ReplicaRole, Report

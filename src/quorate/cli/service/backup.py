@@ -18,16 +18,16 @@ from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
 from quorate._util.sizes import format_count
-from quorate.admin.backup import save_store
-from quorate.admin.cluster_init import init_embedded
-from quorate.admin.force_new_cluster import salvage
-from quorate.admin.restore import (
+from quorate.admin.backups.backup import save_store
+from quorate.admin.backups.force_new_cluster import salvage
+from quorate.admin.backups.restore import (
     ClusterRestore,
     lock_wait_s,
     restore,
     restore_embedded,
     restore_new_cluster,
 )
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.admin.store_admin import admin_of
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error

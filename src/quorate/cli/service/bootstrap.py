@@ -9,7 +9,7 @@ from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Json
-from quorate.admin.bootstrap import StoreCreation
+from quorate.admin.setup.bootstrap import StoreCreation
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.cli.units import time_option

@@ -10,8 +10,8 @@ from typing import Annotated
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Json, Option
-from quorate.admin import directory_audit
-from quorate.admin.cluster_init import checked_name, hosts_of
+from quorate.admin.credentials import directory_audit
+from quorate.admin.setup.cluster_init import checked_name, hosts_of
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.errors import UsageError
 from quorate.store.api.errors import Unsupported
@@ -95,7 +95,7 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
     The command reads only the cluster's directory, and does not contact the replicas.
     """
-    from quorate.admin.rollout import Rollout
+    from quorate.admin.credentials.rollout import Rollout
     from quorate.store.config.certificates import read_issued
 
     rollout = Rollout(directory, lambda: None, 0)

@@ -18,7 +18,7 @@ from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.kinds import find_target
 
 if TYPE_CHECKING:
-    from quorate.admin.etcd_import import ImportReport
+    from quorate.admin.backups.etcd_import import ImportReport
 
 INCOMPLETE = 1
 KEY_BYTES_SHOWN = 200
@@ -52,7 +52,7 @@ def import_command(
     if set(require_store(endpoints, may_create=True).endpoints) & set(etcd.endpoints):
         raise UsageError("the source and the target must differ; set the target with --endpoints")
     etcd.check_client()
-    from quorate.admin.etcd_import import EtcdImport  # needs the extra
+    from quorate.admin.backups.etcd_import import EtcdImport  # needs the extra
 
     target = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     copy = EtcdImport(etcd.url, target, overwrite=overwrite, timeout_s=timeout)

@@ -11,7 +11,7 @@ from quorate._util import terminal
 from quorate._util.escaping import escaped, shortened
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
-from quorate.admin.field_removal import FieldRemoval, plan_removal
+from quorate.admin.objects.field_removal import FieldRemoval, plan_removal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.object_check import CHECK_FAILED, import_class, selected_objects
 from quorate.cli.service.options import Endpoints, Namespace, Timeout

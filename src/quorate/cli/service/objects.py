@@ -14,13 +14,13 @@ from quorate._util.escaping import escaped, escaped_json
 from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.progress import progress_on_stderr
-from quorate.admin.object_export import (
+from quorate.admin.objects.object_export import (
     encode_export,
     export_from_backup,
     export_object,
     read_export,
 )
-from quorate.admin.object_import import ImportEffect, import_object
+from quorate.admin.objects.object_import import ImportEffect, import_object
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import Endpoints, Namespace, Timeout

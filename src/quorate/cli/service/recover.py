@@ -17,7 +17,7 @@ from quorate.cli.units import time_option
 from quorate.store.api.errors import RequestFailed
 
 if TYPE_CHECKING:
-    from quorate.admin.pbft_rekey import Rekeying
+    from quorate.admin.credentials.pbft_rekey import Rekeying
 
 
 def recover_command(
@@ -33,7 +33,7 @@ def recover_command(
     checkpoint as the others. Recover one replica at a time. Exits with 1 if another replica has not
     received the new keys.
     """
-    from quorate.admin import pbft_rekey
+    from quorate.admin.credentials import pbft_rekey
 
     files = pbft_rekey.OperatorFiles(directory)
     files.config_of(node)  # raises UsageError if there is none
@@ -85,7 +85,7 @@ def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
     This also writes the settings into each replica's file. Copy each file to its host, and restart
     all replicas.
     """
-    from quorate.admin import pbft_rekey
+    from quorate.admin.credentials import pbft_rekey
 
     files = pbft_rekey.OperatorFiles(directory)
     asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))

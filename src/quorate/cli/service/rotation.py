@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
-from quorate.admin import directory_audit
+from quorate.admin.credentials import directory_audit
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
@@ -23,7 +23,7 @@ from quorate.store.config.files import CONNECTION_FILE
 from quorate.store.replication.audit_log import AuditEvent
 
 if TYPE_CHECKING:
-    from quorate.admin.rollout import Rollout
+    from quorate.admin.credentials.rollout import Rollout
 
 TIMEOUT_S = 600.0
 STEPS = {
@@ -84,7 +84,7 @@ def rotate_command(
     continue.
     """
     # Imported here, so that --help works without the `server` extra.
-    from quorate.admin.rotation import Rotation
+    from quorate.admin.credentials.rotation import Rotation
 
     ca, secret = Credential.CA in what, Credential.SECRET in what
     subject = " and ".join(["CA"] * ca + ["secret"] * secret)
@@ -140,7 +140,7 @@ def revoke_command(
     Exits with 3 if a replica has not loaded its files in time. That replica then still accepts the
     revoked certificates.
     """
-    from quorate.admin import revocation
+    from quorate.admin.credentials import revocation
 
     if not (certificates or user or replica):
         raise UsageError("name a certificate file or an ID, or use --user or --replica")
@@ -187,7 +187,7 @@ def rebuild_command(
     new token, which replaces the lost one, runs --deploy, and waits until all replicas have loaded
     their files. The key of the CA cannot be rebuilt, so run `quorate rotate ca secret` next.
     """
-    from quorate.admin.directory_rebuild import rebuild
+    from quorate.admin.credentials.directory_rebuild import rebuild
 
     rebuild(directory)
     connection = directory / CONNECTION_FILE
@@ -209,7 +209,7 @@ def rebuild_command(
 def _rollout(
     directory: Path, command: str | None, timeout_s: float, skip: list[str] | None
 ) -> Rollout:
-    from quorate.admin.rollout import Rollout
+    from quorate.admin.credentials.rollout import Rollout
 
     def deploy() -> None:
         if command is None:

@@ -13,7 +13,7 @@ from quorate import AsyncClient, IncompatibleVersion
 from quorate._util.cpu_limit import call_with_cpu_limit
 from quorate.admin.dashboard import views
 from quorate.admin.doctor.objects import diagnose_objects, read_usages
-from quorate.admin.object_check import CheckStatus, check_object
+from quorate.admin.objects.object_check import CheckStatus, check_object
 from quorate.client.async_client import core_of
 from quorate.recipes.codec.compatibility import SchemaMerge
 from quorate.recipes.codec.schema import Class, ClassRef, Schema

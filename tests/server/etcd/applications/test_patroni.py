@@ -12,7 +12,7 @@ import psycopg
 import pytest
 
 from quorate import LocalCluster
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.members.reconfigure import reconfigure
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.config.certificates import CA_FILE
 from support.servers.patroni import LEADER_KEY, TTL_S, Patroni

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from benchmarks.speed.recorded_user import User
 from quorate import Code, InvalidArgument, OutcomeUnknown, RequestFailed, Unavailable, UsageError
-from quorate.admin.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE

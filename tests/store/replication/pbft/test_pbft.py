@@ -13,8 +13,8 @@ import msgspec
 import pytest
 
 from quorate import Code, InvalidArgument, Key, Unsupported
-from quorate.admin.local_cluster import LocalCluster
-from quorate.admin.local_cluster_configs import prepare
+from quorate.admin.setup.local_cluster import LocalCluster
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.errors import UsageError
 from quorate.kernel import Receive

@@ -11,7 +11,7 @@ import pytest
 
 import quorate
 from quorate import cli
-from quorate.admin import etcd_import
+from quorate.admin.backups import etcd_import
 from quorate.store.api.limits import KEY_BYTES_MAX
 from quorate.store.health import problems
 from quorate.store.transports.etcd.target import EtcdCluster

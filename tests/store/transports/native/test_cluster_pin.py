@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Client, LocalCluster, Unavailable
-from quorate.admin.local_cluster_configs import prepare
-from quorate.admin.reconfigure import reconfigure
+from quorate.admin.members.reconfigure import reconfigure
+from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.errors import UsageError
 from quorate.server.folder_daemon import folder_config
 from quorate.store.api.messages import MemberAction, Reconfigure, Status

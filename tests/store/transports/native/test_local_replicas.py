@@ -15,7 +15,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate._platform import local_sockets
-from quorate.admin.cluster_init import init_embedded
+from quorate.admin.setup.cluster_init import init_embedded
 from quorate.client.async_client import core_of
 from quorate.store.api.attachment import Attach, LocalStatus, encode_line
 from quorate.store.config import embedded as embedded_config

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from campaigns.counting import stop_server
 from quorate import AsyncClient, Item
-from quorate.admin.restore import restore
+from quorate.admin.backups.restore import restore
 from quorate.admin.store_admin import admin_of
 from quorate.store.api.folder_layout import LOG_FILE
 from quorate.store.state.backup_file import read_backup

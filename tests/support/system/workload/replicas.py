@@ -7,7 +7,7 @@ import contextlib
 from collections.abc import Callable
 
 from quorate import ServiceError
-from quorate.admin.reconfigure import reconfigure, reports_by_node
+from quorate.admin.members.reconfigure import reconfigure, reports_by_node
 from quorate.errors import UsageError
 from quorate.store.api.messages import MemberAction, Reconfigure
 from quorate.store.api.status_report import MemberRole, Report
