@@ -21,7 +21,7 @@ from docsite.markup import block, printed, span, table
 from docsite.results import grouped, load_result, page_with_origins
 from quorate.protocols import find
 
-STUDIES = "quorate.workbench.studies"
+WORKBENCH_COMMANDS = "quorate.cli.workbench"
 LOCK_SYSTEMS = {
     "filelock": "filelock",
     "redis_py": "redis-py",
@@ -106,9 +106,11 @@ def _studies() -> Parts:
     return _sections(
         checkers=_checkers(),
         cost=_cost(),
-        cap=_study("cap", f"{STUDIES}.cap.command", "CapFigures"),
-        detectors=_study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
-        uniformity=_study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
+        cap=_study("cap", f"{WORKBENCH_COMMANDS}.lecture_cap", "CapFigures"),
+        detectors=_study("detectors", f"{WORKBENCH_COMMANDS}.bench_detectors", "DetectorFigures"),
+        uniformity=_study(
+            "uniformity", f"{WORKBENCH_COMMANDS}.bench_uniformity", "UniformityFigures"
+        ),
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-import quorate.workbench.studies.cost as cost
+from quorate.cli.workbench import bench_cost
 from quorate.protocols import find
 from quorate.workbench.studies.cost import cost_rows
 from support.cli.runner import Quorate
@@ -35,8 +35,8 @@ def test_costs_are_shown_beside_their_formulas(quorate: Quorate) -> None:
 def test_the_size_for_the_costs_of_all_protocols_can_be_chosen(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(cost, "all_protocols", lambda: (find("paxos_commit"), find("lease")))
-    monkeypatch.setattr(cost, "cost_rows", lambda _: ())
+    monkeypatch.setattr(bench_cost, "all_protocols", lambda: (find("paxos_commit"), find("lease")))
+    monkeypatch.setattr(bench_cost, "cost_rows", lambda _: ())
     code, out, _ = quorate("bench", "cost", "--participants", 3, "--faults", 3)
     assert code == 0
     assert max(map(len, out.splitlines())) <= 80
@@ -50,7 +50,7 @@ def test_a_cost_that_differs_from_its_formula_is_reported_and_fails(
 ) -> None:
     right = next(cost_rows(find("lease")))
     wrong = msgspec.structs.replace(right, formula=9)
-    monkeypatch.setattr(cost, "cost_rows", lambda _: [wrong])
+    monkeypatch.setattr(bench_cost, "cost_rows", lambda _: [wrong])
     code, out, _ = quorate("bench", "cost", "lease")
     assert code == 1
     assert "4, not 9" in out

@@ -12,11 +12,11 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from quorate.cli.workbench.play import play_command
 from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
-from quorate.workbench.playground.command import play_command
 from quorate.workbench.playground.server import PlaygroundServer
 
 JSON = {"Content-Type": "application/json"}

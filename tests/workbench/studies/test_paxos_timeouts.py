@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from quorate.cli.workbench.bench_timeouts import draw
 from quorate.kernel import SetTimer, Start
-from quorate.workbench.studies.paxos_timeouts import LIMIT_MS, draw, rivals, sweep
+from quorate.workbench.studies.paxos_timeouts import LIMIT_MS, rivals, sweep
 
 
 @pytest.mark.nightly

@@ -7,8 +7,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
+from quorate.cli.workbench.bench_uniformity import UniformityFigures, draw
 from quorate.workbench.studies import uniformity_cost
-from quorate.workbench.studies.uniformity_cost import UniformityFigures, draw
 from support.meta.source import ROOT
 
 ON_RECORD = msgspec.json.decode(

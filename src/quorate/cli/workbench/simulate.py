@@ -14,6 +14,7 @@ from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, w
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
+from quorate.cli.workbench.simulate_scenario import LIST, list_scenarios, play
 from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
 from quorate.kernel import Network
@@ -28,7 +29,6 @@ from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.sim.walk_schedulers import guess_roles
 from quorate.workbench.studies.mutant_search import find_all, searches
-from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
 
 SEEDS = 100
 STEPS_SHOWN = 20

@@ -2,8 +2,8 @@
 
 The page contains no code for any particular protocol. It sends a run, which is a world and a list
 of moves, to `api.Playground.call`, and draws the response. `quorate play` serves that call over
-HTTP; the documentation site runs it in the browser, under Pyodide. So only `server` and `command`
-may use threads, sockets or click.
+HTTP; the documentation site runs it in the browser, under Pyodide. So only `server` may use
+threads or sockets, and no module may use click.
 
 Read `session` first.
 """

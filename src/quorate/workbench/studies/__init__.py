@@ -1,1 +1,4 @@
-"""Experiments that use the workbench. Each states a question, runs it, and prints the results."""
+"""Experiments that use the workbench. Each states a question, and runs it.
+
+The commands that print their results are in `quorate.cli.workbench`.
+"""

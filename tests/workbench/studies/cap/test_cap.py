@@ -7,10 +7,10 @@ import functools
 import msgspec
 import pytest
 
+from quorate.cli.workbench.lecture_cap import CapFigures, measure
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.register import Conflict
 from quorate.runtime import run
-from quorate.workbench.studies.cap.command import CapFigures, measure
 from quorate.workbench.studies.cap.experiment import (
     AFTER,
     BEFORE,

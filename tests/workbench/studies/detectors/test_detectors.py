@@ -5,6 +5,7 @@ from __future__ import annotations
 import msgspec
 import pytest
 
+from quorate.cli.workbench.bench_detectors import DetectorFigures
 from quorate.kernel import GlobalState
 from quorate.properties.detection import (
     Began,
@@ -27,7 +28,6 @@ from quorate.workbench.studies.detectors.classes import (
     classify,
     strongest,
 )
-from quorate.workbench.studies.detectors.command import DetectorFigures
 from quorate.workbench.studies.detectors.quality import (
     DETECTORS,
     Suspicion,

@@ -9,7 +9,7 @@ import pytest
 
 from quorate.cli import run
 from quorate.protocols import names
-from quorate.workbench.studies.lecture import Claim, Finding, claims, command, normalized
+from quorate.workbench.studies.lecture import Claim, Finding, claims, normalized
 from quorate.workbench.studies.lecture.outline import HEADINGS
 from quorate.workbench.studies.lecture.systems import SYSTEMS, find_system
 from support.paths import ROOT
@@ -189,7 +189,7 @@ def test_only_its_options_start_the_cap_experiment(
         started.append((runs, live))
         return 0
 
-    monkeypatch.setattr(command, "cap", cap)
+    monkeypatch.setattr("quorate.cli.workbench.lecture.cap", cap)
     lecture(capsys, "cap")
     lecture(capsys, "CAP", "--runs", "2")
     lecture(capsys, "cap", "--live")

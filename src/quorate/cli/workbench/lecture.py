@@ -10,10 +10,10 @@ from typing import Annotated, Any
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
+from quorate.cli.workbench.lecture_cap import Live, Plot, Runs, cap
 from quorate.errors import UsageError
 from quorate.protocols import unknown
 from quorate.workbench import display
-from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
 from quorate.workbench.studies.lecture import (
     Claim,
     Finding,
