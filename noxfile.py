@@ -203,6 +203,8 @@ NIGHTLY = {
         "a message of PBFT, or of its host. ARGS: the first seed, and the end",
         campaign("extremes [0 1000]"),
     ),
+    "failover": Part("elections, or how clients find the leader", campaign("failover []")),
+    "overload": Part("a client's backlog, or the order of handshakes", campaign("seeded_surges")),
     "lasting": Part(
         "when a leader hands over, or how clients find the leader",
         campaign("seeded_faults lasting [0 500]"),

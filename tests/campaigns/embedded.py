@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import http.client
 import itertools
-import json
 import os
 import re
 import shutil
@@ -131,15 +130,14 @@ class Buyers:
         for thread in self._threads:
             thread.start()
 
-    def wait_for_sales(self, hosts: list[Host]) -> float:
-        """Wait until all these hosts sell tickets. Returns the seconds until each had sold one."""
+    def wait_for_sales(self, hosts: list[Host]) -> None:
+        """Wait until all these hosts sell tickets."""
         since = time.monotonic_ns()
 
-        def sold(host: Host) -> list[int]:
-            return [sale.returned for sale in self._sales[host] if sale.called > since]
+        def sold(host: Host) -> int:
+            return sum(sale.called > since for sale in self._sales[host])
 
-        wait_until(lambda: all(len(sold(host)) >= SALES_MIN for host in hosts))
-        return (max(min(sold(host)) for host in hosts) - since) / 1e9
+        wait_until(lambda: all(sold(host) >= SALES_MIN for host in hosts))
 
     def stop(self) -> None:
         self._stopping.set()
@@ -184,7 +182,6 @@ class Campaign:
         self._home = home
         self._all = [Host(home, endpoint, workers) for endpoint in endpoints]
         *self._hosts, self._spare = self._all
-        self._resumed_s: dict[str, list[float]] = {}
         self._string = ""
 
         guide = (ROOT / "docs/guides/embedded-replicas.md").read_text()
@@ -218,7 +215,6 @@ class Campaign:
             "sold": len(buyers.history) - unknown,
             "unknown": unknown,
             "rejected": buyers.rejected,
-            "resumed_s": self._resumed_s,
         }
 
     def kill_each_replica(self) -> None:
@@ -285,8 +281,7 @@ class Campaign:
 
     def _expect_sales(self, step: str, without: Host | None = None) -> None:
         print(step, file=sys.stderr)
-        pause_s = self._buyers.wait_for_sales([host for host in self._hosts if host is not without])
-        self._resumed_s.setdefault(step, []).append(round(pause_s, 2))
+        self._buyers.wait_for_sales([host for host in self._hosts if host is not without])
 
     def _all_vote(self) -> bool:
         roles = re.findall(r'"role": ?"(leader|follower)"', self._quorate("status --json").stdout)
@@ -321,7 +316,7 @@ def main(rounds: str = "1", where: str = "") -> None:
         shell("mount -t proc proc /proc")  # so that it lists the process ids of this namespace
         create_hosts(ADDRESSES)
         result = Campaign(Path.cwd(), list(ADDRESSES), workers=3).run(FAULTS * int(rounds))
-        print(json.dumps(result | {"load": round(os.getloadavg()[0], 1)}, indent=1))
+        print(result)
         return
     home = Path(tempfile.mkdtemp(prefix="quorate-embedded-"))
     print(f"If this run fails, its logs stay in {home}", file=sys.stderr)

@@ -12,7 +12,6 @@ from __future__ import annotations
 import collections
 import contextlib
 import http.client
-import json
 import os
 import re
 import shutil
@@ -77,7 +76,7 @@ class Campaign:
         self._programs: list[Process] = []
         self._bought: list[int] = []
 
-    def run(self, walk_s: float) -> dict[str, float]:
+    def run(self, walk_s: float) -> None:
         """Run all steps, and check the tickets, the logs and the owners of the files."""
         (self._string,) = re.findall(r"quorate\+embedded://\S+", self._finish("host1", INIT))
         self._check_with_sudo()
@@ -104,7 +103,7 @@ class Campaign:
         for seller in self._programs:
             sold.update(tickets_of(seller))
         assert sold.total() == len(sold), sold
-        return {"between_hosts_s": walk_s, "sold": len(sold), "twice": sold.total() - len(sold)}
+        print(f"{len(sold)} tickets were sold, each of them once")
 
     def _follow_the_readme(self, walk_s: float) -> None:
         sellers: list[Process] = []
@@ -186,7 +185,7 @@ def main(walk_s: str = "120", where: str = "") -> None:
         Path("tickets.py").write_text(TICKETS)
         Path("patient.py").write_text(TICKETS.replace("Client()", f"Client(timeout={HANG_S})"))
         Path("shop.py").write_text(PROGRAM)
-        print(json.dumps(Campaign().run(float(walk_s)), indent=1))
+        Campaign().run(float(walk_s))
         shutil.rmtree(home)
         return
 

@@ -1,27 +1,27 @@
-"""Measures on simulated hosts how long a failover takes, and how calm a cluster is without one.
+"""Checks on simulated hosts how long a failover takes, and how calm a cluster is without one.
 
     PYTHONPATH=tests python -m campaigns.failover [--seeds 100] [--calm-seeds 3]
 
-The exit code is 1 if more than 5 % of the seeds exceed a pause's limit.
+It fails if more than 5 % of the seeds exceed a pause's limit, or after a needless election.
 """
 
 from __future__ import annotations
 
 import argparse
-import json
 import logging
 import math
-import sys
 from collections.abc import Iterator
 from functools import partial
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from support.simulator import run_seed
 from support.simulator.programs import Program
 from support.system.failover import PAUSES_MAX_S, Failure, Trouble, pause_at_failure, unrest
 
 T = TypeVar("T")
-Row = dict[str, Any]
+STALL_ELECTIONS_MAX = 3
+"""A leader that stalls for longer than the election timeout twelve times in a minute may be
+replaced, but the timeouts must then adapt, and not let each stall cause an election."""
 
 
 def results_of(scenario: Program[T], seeds: int) -> Iterator[T]:
@@ -34,49 +34,44 @@ def results_of(scenario: Program[T], seeds: int) -> Iterator[T]:
         yield run.result
 
 
-def pauses(failure: Failure, replicas: int, seeds: int, *, after_hiccups: bool) -> Row:
-    """Summarize the pauses that one kind of failure causes."""
+def check_pauses(failure: Failure, replicas: int, seeds: int, *, after_hiccups: bool) -> None:
+    """Check the 95th percentile of the pauses that one kind of failure causes, in virtual time."""
     scenario = partial(
         pause_at_failure, failure=failure, replicas=replicas, after_hiccups=after_hiccups
     )
     found = sorted(results_of(scenario, seeds))
-    p50, p95 = (found[math.ceil(share * len(found)) - 1] for share in (0.5, 0.95))
-    setting = {"leader": failure, "replicas": replicas, "after_hiccups": after_hiccups}
-    return setting | {"seeds": len(found), "p50_s": p50, "p95_s": p95, "max_s": found[-1]}
+    pause_s = found[math.ceil(0.95 * len(found)) - 1]
+    print(f"{failure}, {replicas} replicas, {after_hiccups=}: {pause_s:.2f} s", flush=True)
+    assert pause_s < PAUSES_MAX_S[failure], f"the limit is {PAUSES_MAX_S[failure]} s"
 
 
-def calm(trouble: Trouble, seeds: int) -> Row:
-    """Sum the elections and reconnections under one trouble."""
+def check_calm(trouble: Trouble, seeds: int) -> None:
+    """Check the elections and reconnections under one trouble."""
     for_s = 190 if trouble is Trouble.RARE_STALLS else 60
     found = list(results_of(partial(unrest, trouble=trouble, for_s=for_s), seeds))
-    return {
-        "trouble": trouble,
-        "seconds": for_s * len(found),
-        "elections": sum(run.elections for run in found),
-        "reconnections": sum(run.reconnections for run in found),
-    }
+    elections = sum(run.elections for run in found)
+    reconnections = sum(run.reconnections for run in found)
+    print(f"{trouble}: {elections} elections, {reconnections} reconnections", flush=True)
+    allowed = STALL_ELECTIONS_MAX * len(found) if trouble is Trouble.LEADER_STALLS else 0
+    assert max(elections, reconnections) <= allowed, f"the limit is {allowed}"
 
 
-def measure(seeds: int, calm_seeds: int) -> dict[str, list[Row]]:
+def main() -> None:
     """Run all scenarios. Those that last for minutes of virtual time get fewer seeds."""
-    rows = [pauses(f, replicas, seeds, after_hiccups=False) for replicas in (3, 5) for f in Failure]
-    for failure in Failure:  # only silence is noticed by the timeouts that hiccups stretch
-        count = seeds if failure is Failure.SILENT else seeds // 20
-        rows.append(pauses(failure, 3, count, after_hiccups=True))
-    return {"pauses": rows, "calm": [calm(trouble, calm_seeds) for trouble in Trouble]}
-
-
-def main() -> int:
-    """Print the results as JSON, and return the exit code."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=int, default=100)
     parser.add_argument("--calm-seeds", type=int, default=3)
     options = parser.parse_args()
     logging.disable(logging.CRITICAL)
-    result = measure(options.seeds, options.calm_seeds)
-    print(json.dumps(result))
-    return any(row["p95_s"] >= PAUSES_MAX_S[row["leader"]] for row in result["pauses"])
+    for failure in Failure:
+        for replicas in (3, 5):
+            check_pauses(failure, replicas, options.seeds, after_hiccups=False)
+        # Only silence is noticed by the timeouts that hiccups stretch.
+        seeds = options.seeds if failure is Failure.SILENT else options.seeds // 20
+        check_pauses(failure, 3, seeds, after_hiccups=True)
+    for trouble in Trouble:
+        check_calm(trouble, options.calm_seeds)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,13 +1,8 @@
-"""A program that numbers the rows of a ledger under a lock, on simulated hosts or in processes.
-
-To run it in processes, and repeatedly pause the lock holder for three leases:
-`python tests/campaigns/ledger.py MINUTES`.
-"""
+"""A program that numbers the rows of a ledger under a lock, on simulated hosts or in processes."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 import random
 import signal
 import sqlite3
@@ -17,7 +12,7 @@ import tempfile
 import time
 from typing import Any
 
-from quorate import AsyncClient, LocalCluster, SingletonRun, create_fence, fence
+from quorate import AsyncClient, SingletonRun, create_fence, fence
 
 TTL_S = 1.0
 PAUSE_S = 3 * TTL_S
@@ -102,19 +97,9 @@ def keep_pausing_holders(
                 worker.wait()
         found = counts(ledger)
         ledger.close()
-    return {"fenced": fenced, "minutes": minutes, "pauses": pauses, **found}
-
-
-def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
-    """Do that on a new cluster of three."""
-    with tempfile.TemporaryDirectory() as directory, LocalCluster(directory, 3, 0) as cluster:
-        return keep_pausing_holders(cluster.connection_string, minutes, fenced)
+    return {"pauses": pauses, **found}
 
 
 if __name__ == "__main__":
-    if len(sys.argv) == 2:
-        rows = [run_live(float(sys.argv[1]), fenced) for fenced in (False, True)]
-        print(json.dumps({"rows": rows}, indent=1))
-    else:
-        path, fenced, ttl, endpoints, me = sys.argv[1:]
-        asyncio.run(work(me, endpoints, connect(path), fenced == "1", float(ttl)))
+    path, fenced, ttl, endpoints, me = sys.argv[1:]
+    asyncio.run(work(me, endpoints, connect(path), fenced == "1", float(ttl)))

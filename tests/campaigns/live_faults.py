@@ -16,7 +16,6 @@ import contextlib
 import gc
 import json
 import logging
-import os
 import random
 import shutil
 import signal
@@ -390,11 +389,9 @@ def main(test: Callable[[Path, float, int], Mapping[str, object]]) -> None:
     seed = int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32)
     directory = Path(tempfile.mkdtemp(prefix="quorate-live-"))
     print(f"seed {seed}; data and logs are in {directory}", file=sys.stderr, flush=True)
-    began_s = time.monotonic()
     result = test(directory, seconds, seed)
     shutil.rmtree(directory)
-    took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
-    print(json.dumps({"seed": seed, **took, "result": dict(sorted(result.items()))}, indent=1))
+    print(json.dumps(dict(sorted(result.items())), indent=1))
 
 
 if __name__ == "__main__":

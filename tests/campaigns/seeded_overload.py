@@ -4,7 +4,7 @@ Each step of a replica's protocol takes virtual time, so that retransmissions bu
 and the replicas stall for random periods, as processes do that wait for a processor. The clients'
 hosts are healthy, so a call that overruns its timeout is the fault of the client.
 
-To print the table of the measurements:
+To compare the two under each load:
 `PYTHONPATH=tests python -m campaigns.seeded_overload SEEDS`.
 """
 

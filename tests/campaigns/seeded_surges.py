@@ -3,7 +3,7 @@
 Requests arrive at random times, whether or not the earlier ones have ended, and are retried at once
 after an error. Each client holds a lock with the default `ttl`.
 
-To print the rows of the measurements as JSON: `PYTHONPATH=tests python -m campaigns.seeded_surges`.
+`make nightly PART=overload` checks each kind of surge, and crowds of up to 2,000 clients.
 """
 
 from __future__ import annotations
@@ -14,11 +14,9 @@ import dataclasses
 import enum
 import functools
 import itertools
-import json
 import logging
 import random
 import ssl
-import sys
 import tempfile
 import time
 from collections import Counter
@@ -46,13 +44,8 @@ from support.system.failover import Failure
 
 NAMES = "n1", "n2", "n3"
 CLIENTS = 8
-CROWDS = (
-    (400, Failure.KILLED, costs.HANDSHAKE_S),
-    (400, Failure.SILENT, costs.HANDSHAKE_S),
-    (2000, Failure.KILLED, costs.HANDSHAKE_S),
-    (2000, Failure.SILENT, costs.HANDSHAKE_S),
-)
-"""The number of clients, the failure of their leader, and the cost of a handshake."""
+CROWDS = 400, 2000
+"""The numbers of clients whose leader fails."""
 CLIENTS_PER_HOST = 10
 SELL_S = 0.005
 TIMEOUT_S = 1.0
@@ -124,6 +117,12 @@ class Surge(NamedTuple):
     late_errors: int
     late_longest_s: float
     rejected_with_effect: int
+
+    def check(self) -> None:
+        """Assert that the surge has done no harm, and that the store has kept working in it."""
+        assert (self.elections, self.locks_lost, self.rejected_with_effect) == (0, 0, 0), self
+        assert self.late_errors == 0, self
+        assert self.useful > 0.8 * self.capacity, self
 
 
 class _Load:
@@ -351,29 +350,23 @@ async def crowd(
     return Crowd(max(waits_s), held.count(False))
 
 
-def measure() -> dict[str, list[dict[str, Any]]]:
-    """Run each kind of surge, and crowds of several sizes."""
+def main() -> None:
+    """Check each kind of surge, and crowds of several sizes."""
 
-    def run(scenario: Callable[..., Awaitable[Any]], **arguments: Any) -> dict[str, Any]:
+    def run(scenario: Callable[..., Awaitable[Any]], **arguments: Any) -> Any:
         seed_run = run_seed(functools.partial(scenario, **arguments), 0)
         if seed_run.error is not None:
             raise seed_run.error
-        print(*arguments.values(), seed_run.result, file=sys.stderr)
-        return arguments | seed_run.result._asdict()
+        print(*arguments.values(), seed_run.result, flush=True)
+        return seed_run.result
 
     loads = [(Store.PAXOS, job) for job in Job] + [(Store.SINGLE, Job.PUTS), (Store.PBFT, Job.PUTS)]
-    return {
-        "surges": [
-            run(surge, store=store, job=job, multiple=multiple)
-            for (store, job), multiple in itertools.product(loads, (2, 10))
-        ],
-        "crowds": [
-            run(crowd, clients=clients, failure=failure, handshake_s=handshake_s)
-            for clients, failure, handshake_s in CROWDS
-        ],
-    }
+    for (store, job), multiple in itertools.product(loads, (2, 10)):
+        run(surge, store=store, job=job, multiple=multiple).check()
+    for clients, failure in itertools.product(CROWDS, (Failure.KILLED, Failure.SILENT)):
+        assert run(crowd, clients=clients, failure=failure).locks_lost == 0
 
 
 if __name__ == "__main__":
     logging.disable()
-    print(json.dumps(measure(), indent=1))
+    main()

@@ -1,8 +1,5 @@
 """A website of four processes, one of which runs a singleton. That one is killed or paused
 repeatedly while clients write.
-
-To measure how long the singleton does not run:
-`PYTHONPATH=.:tests python tests/campaigns/website.py STRIKES`.
 """
 
 from __future__ import annotations
@@ -12,16 +9,13 @@ import contextlib
 import itertools
 import json
 import os
-import random
-import statistics
 import sys
-import tempfile
 import threading
 import time
 from collections.abc import Iterator
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from starlette.applications import Starlette
 from starlette.requests import Request
@@ -29,7 +23,6 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
 from quorate import AsyncClient, Client, SingletonRun
-from support.servers.ports import free_port
 from support.servers.process import Process, ProcessFault
 from support.waiting import HANG_S, wait_until
 
@@ -140,42 +133,11 @@ class Website:
         wait_until(lambda: len(self.acknowledged) >= before + MORE)
         wait_until(lambda: sum(beat.token > after for beat in self.beats()) >= MORE)
 
-    def strike(self, fault: ProcessFault) -> float:
-        """Kill the process that runs the singleton, or pause it for three leases. Returns how long
-        no process ran it."""
+    def strike(self, fault: ProcessFault) -> None:
+        """Kill the singleton's process, or pause it for three leases. Wait for its successor."""
         _, token, process = self.beats()[-1]
         fault.strike(process)
         if fault is ProcessFault.PAUSE:
             time.sleep(PAUSE_S)
             fault.end(process)
         self.wait_for_more(after=token)
-        beats = self.beats()
-        return min(b.at for b in beats if b.token > token) - max(
-            b.at for b in beats if b.token == token
-        )
-
-
-def measure(strikes: int, port: int) -> dict[str, Any]:
-    """Strike this many times in each way. Returns how long no process ran the singleton."""
-    gaps: dict[ProcessFault, list[float]] = {fault: [] for fault in FAULTS}
-    with tempfile.TemporaryDirectory() as home:
-        website = Website(Path(home), port)
-        with website.running():
-            for _, (how, found) in itertools.product(range(strikes), gaps.items()):
-                time.sleep(random.uniform(0, TTL_S))
-                found.append(round(website.strike(how), 2))
-        website.judge()
-    rows = [
-        {"how": how, "median_s": statistics.median(found), "longest_s": max(found)}
-        for how, found in gaps.items()
-    ]
-    orders = len(website.acknowledged)
-    return {"ttl_s": TTL_S, "pause_s": PAUSE_S, "strikes": strikes, "orders": orders, "rows": rows}
-
-
-if __name__ == "__main__":
-    from benchmarks.machine import describe_machine
-
-    load = round(os.getloadavg()[0], 1)
-    found = measure(int(sys.argv[1]), free_port(1))
-    print(json.dumps({"machine": describe_machine(), "load": load, **found}, indent=1))

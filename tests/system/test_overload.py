@@ -38,9 +38,8 @@ async def test_a_surge_passes(world: World, job: Job, multiple: int, store: Stor
     """For 10 s, eight clients offer a multiple of the capacity, with a timeout of 1 s and two
     retries. 5 s later, no call fails, and none takes even a quarter of its timeout."""
     outcome = await surge(world, job, multiple, store)
-    assert (outcome.elections, outcome.locks_lost, outcome.rejected_with_effect) == (0, 0, 0)
-    assert (outcome.late_errors, outcome.late_longest_s < 0.25) == (0, True)
-    assert outcome.useful > 0.8 * outcome.capacity
+    outcome.check()
+    assert outcome.late_longest_s < 0.25
     if multiple > 2:  # a surge that the store can absorb would test nothing
         assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
 
@@ -72,8 +71,7 @@ async def test_a_surge_with_the_default_timeout_passes(world: World) -> None:
     """Calls with 5 s could queue at the store for longer than a renewal can wait. So the windows
     must shrink on the replicas' notices, long before any call times out."""
     outcome = await surge(world, Job.PUTS, 20, timeout_s=5)
-    assert (outcome.elections, outcome.locks_lost, outcome.rejected_with_effect) == (0, 0, 0)
-    assert (outcome.late_errors, outcome.useful > 0.8 * outcome.capacity) == (0, True)
+    outcome.check()
     assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
 
 

@@ -269,13 +269,9 @@ def restore_backup(deployment: Deployment) -> None:
     assert earliest <= min(later) - 1 < latest, "the count must continue from that of the backup"
 
 
-def fill_memory(deployment: Deployment) -> dict[int, int]:
-    """Fill the store, and let a replica fetch it beside its former state. Nobody may be killed.
-
-    Returns the peak of the largest replica in MiB, by the size of the values.
-    """
+def fill_memory(deployment: Deployment) -> None:
+    """Fill the store, and let a replica fetch it beside its former state. Nobody may be killed."""
     deployment.run("docker compose stop program backup")
-    peaks = {}
     for value_bytes, total_bytes in FILLS.items():
         deployment.run("docker compose up --detach --force-recreate n1 n2 n3")
         fill = f"/campaign/fill.py {value_bytes} {total_bytes}"
@@ -288,14 +284,9 @@ def fill_memory(deployment: Deployment) -> dict[int, int]:
         assert deployment.findings() == {"quota_lowered", "store_nearly_full"}
         states = [deployment.inspect(replica) for replica in REPLICAS]
         assert [(it["RestartCount"], it["State"]["OOMKilled"]) for it in states] == [(0, False)] * 3
-        statuses = deployment.run(
-            " ".join(["cat", *(f"/proc/{it['State']['Pid']}/status" for it in states)])
-        )
-        peaks[value_bytes] = max(map(int, re.findall(r"VmHWM:\s*(\d+)", statuses))) >> 10
         deployment.run(
             "while docker compose run --rm cli del --prefix fill/ --limit 10000; do :; done"
         )
-    return peaks
 
 
 def check_undisturbed(events: list[Event]) -> None:
@@ -303,11 +294,6 @@ def check_undisturbed(events: list[Event]) -> None:
     first, *rest = events
     assert first.kind == "acquired"
     assert [event[1:] for event in rest] == [("counted", n + 1) for n in range(len(rest))]
-
-
-def longest_pause_s(events: list[Event], since: float) -> float:
-    pairs = itertools.pairwise(event.time for event in events)
-    return round(max(later - earlier for earlier, later in pairs if later > since), 1)
 
 
 STEPS: dict[str, Callable[[Deployment], None]] = {
@@ -322,31 +308,24 @@ STEPS: dict[str, Callable[[Deployment], None]] = {
 
 
 def main() -> None:
-    figures: dict[str, Any] = {"pauses_s": {}}
     with tempfile.TemporaryDirectory(dir=FOLDER) as work, docker_machine(Path(work)) as machine:
         deployment = Deployment(machine)
         deployment.build()
-        figures["docker"] = machine.run("docker version --format '{{.Server.Version}}'")
-        figures["compose"] = machine.run("docker compose version --short")
         serve_without_ipv6(deployment)
         deployment.start()
         try:
             for name, step in STEPS.items():
                 print(name, file=sys.stderr)
-                began = time.monotonic()
                 step(deployment)
-                check_undisturbed(events := deployment.history())
+                check_undisturbed(deployment.history())
                 assert deployment.findings() == {"quota_lowered"}
-                figures["pauses_s"][name] = longest_pause_s(events, began)
-            figures["writes"] = events[-1].number
             print("a restore from a backup", file=sys.stderr)
             restore_backup(deployment)
             print("a store that fills the memory, which takes minutes", file=sys.stderr)
-            figures["peaks_mib"] = fill_memory(deployment)
+            fill_memory(deployment)
         except BaseException:
             print(machine.attempt("docker compose logs --tail 40 n1 n2 n3").stdout, file=sys.stderr)
             raise
-    print(json.dumps(figures, indent=2))
 
 
 if __name__ == "__main__":

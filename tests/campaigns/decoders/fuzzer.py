@@ -2,7 +2,7 @@
 
     PYTHONPATH=tests python -m campaigns.decoders.fuzzer [CPU_SECONDS [SEED]]
 
-It prints the figures of the measurement page. It fails if a decoder raises an error that it does
+It fails if a decoder raises an error that it does
 not document, or takes too much time or memory for one input.
 """
 
@@ -108,14 +108,12 @@ def fuzz(name: str, cpu_s: float, seed: int) -> Tally:
 
 
 def main(cpu_s: float, seed: int) -> None:
-    from benchmarks.machine import describe_machine
-
     weights = dict.fromkeys(all_targets(Path()), 1) | {"values": VALUES_WEIGHT}
     share_s = cpu_s / sum(weights.values())
     with ProcessPoolExecutor() as pool:
         runs = {name: pool.submit(fuzz, name, share_s * it, seed) for name, it in weights.items()}
     tallies = {name: run.result() for name, run in runs.items()}
-    result = {"machine": describe_machine(), "cpu_s": cpu_s, "seed": seed, "decoders": tallies}
+    result = {"seed": seed, "decoders": tallies}
     print(msgspec.json.format(msgspec.json.encode(result), indent=1).decode())
     if failed := [name for name, it in tallies.items() if it.faults or it.cpu_s_max > CPU_S_MAX]:
         sys.exit(f"these decoders have failed: {', '.join(failed)}")

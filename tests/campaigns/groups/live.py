@@ -28,6 +28,8 @@ from support.waiting import HANG_S, wait_until
 TTLS_S = 3600, 4, 4, 4, 4
 PAUSE_S = 1.5
 HISTORY_BYTES = 4 << 20
+GROWTH_KB_MAX = 100
+"""The store keeps only the latest messages. If it kept them all, it would grow by megabytes."""
 GROWTH_MB_MAX = 5
 """For the first member. One that kept 100,000 messages would grow by over 20 MB."""
 
@@ -75,16 +77,10 @@ class LiveGroup:
             time.sleep(PAUSE_S)
 
     def sample(self) -> dict[str, float]:
-        pids = {member.pid for member in self._members}
-        sizes = {
-            child.pid: round(child.memory_info().rss / 1e6, 1)
-            for child in psutil.Process().children()
-        }
         return {
             "messages": self.delivered(),
             "store_kb": self._client.info().used_bytes // 1000,
-            "member_mb": sizes[self._members[0].pid],
-            "replica_mb": max(size for pid, size in sizes.items() if pid not in pids),
+            "member_mb": psutil.Process(self._members[0].pid).memory_info().rss / 1e6,
         }
 
     def finish(self) -> None:
@@ -129,8 +125,10 @@ def run(directory: Path, messages: float, seed: int) -> dict[str, Any]:
     check_logs(directory)
     if samples[-1]["member_mb"] > samples[0]["member_mb"] + GROWTH_MB_MAX:
         raise Violated("level memory", str(samples))
+    if samples[-1]["store_kb"] > samples[0]["store_kb"] + GROWTH_KB_MAX:
+        raise Violated("level store", str(samples))
     journals = [path.read_text() for path in directory.glob("*.journal")]
-    return {"struck": struck, "samples": samples, **judge(group.journal(members[0]), journals)}
+    return {"struck": struck, **judge(group.journal(members[0]), journals)}
 
 
 def _streams(journal: str) -> list[list[str]]:

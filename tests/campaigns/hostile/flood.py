@@ -2,8 +2,8 @@
 
     PYTHONPATH=tests python -m campaigns.hostile.flood [SECONDS]
 
-It prints the figures of the measurement page, and fails if the client lost its lock or a write, if
-there was an election, or if a replica exceeded its share of time or memory.
+It prints the cost of the requests on each port, and fails if the client lost its lock or a write,
+if there was an election, or if a replica exceeded its share of time or memory.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import itertools
-import os
 import statistics
 import sys
 import tempfile
@@ -158,9 +157,6 @@ def cost_of(attacker: Attacker, target: Target, attacks: list[Attack]) -> PortCo
 
 
 def main(seconds: float) -> None:
-    from benchmarks.machine import describe_machine
-
-    costs = []
     outcomes = []
     for protocol in ("multi_paxos", "pbft"):
         corpus = [entry for entry in load_corpus() if entry[0].protocol == protocol]
@@ -169,7 +165,8 @@ def main(seconds: float) -> None:
             tempfile.TemporaryDirectory() as directory,
             attacked_cluster(Path(directory), protocol, dashboard=dashboard) as attacker,
         ):
-            costs += [cost_of(attacker, *entry) for entry in corpus]
+            for entry in corpus:
+                print(cost_of(attacker, *entry), file=sys.stderr)
             without_token = [entry for entry in corpus if not entry[0].has_token]
             for part in (without_token, corpus):
                 outcomes.append(flood(attacker, part, seconds, lock_ttl_s=5))
@@ -177,13 +174,6 @@ def main(seconds: float) -> None:
                 if not outcomes[-1].is_good:
                     for log in sorted(Path(directory).glob("*.log")):
                         print(*log.read_text().splitlines()[-8:], sep="\n", file=sys.stderr)
-    result = {
-        "machine": describe_machine(),
-        "load": round(os.getloadavg()[0], 1),
-        "seconds": seconds,
-    }
-    encoded = msgspec.json.encode(result | {"costs": costs, "floods": outcomes})
-    print(msgspec.json.format(encoded, indent=1).decode())
     if failed := [outcome for outcome in outcomes if not outcome.is_good]:
         sys.exit("\n".join(map(str, failed)))
 

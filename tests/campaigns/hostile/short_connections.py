@@ -82,18 +82,8 @@ def measure_all(count: int) -> dict[str, dict[str, int]]:
 
 
 def main(count: int) -> None:
-    from benchmarks.machine import describe_machine
-
     ports = measure_all(count)
-    result = {
-        "machine": describe_machine(),
-        "load": round(os.getloadavg()[0], 1),
-        "connections": count,
-        "open_max": OPEN_MAX,
-        "memory_mib": MEMORY_MIB,
-        "ports": ports,
-    }
-    print(json.dumps(result, indent=1))
+    print(json.dumps(ports, indent=1))
     if any(port["peak_mib"] > MEMORY_MIB for port in ports.values()):
         sys.exit(f"a replica has used more than {MEMORY_MIB} MiB")
 

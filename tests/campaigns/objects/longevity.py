@@ -6,7 +6,6 @@ To run it: `PYTHONPATH=tests python -m campaigns.objects.longevity [migration] [
 from __future__ import annotations
 
 import asyncio
-import json
 import multiprocessing
 import os
 import signal
@@ -161,7 +160,7 @@ async def day(client: AsyncClient, hours: int, calls_per_minute: int) -> list[in
     return peaks
 
 
-async def _measure(server: Postgres, part: str) -> Any:
+async def _check(server: Postgres, part: str) -> Any:
     def new_store() -> str:
         return role_url(server.create_role_database(), server.port)
 
@@ -177,13 +176,10 @@ async def _measure(server: Postgres, part: str) -> Any:
 
 
 def main(parts: list[str]) -> None:
-    """Print the figures as JSON."""
-    results = {}
+    """Run these parts. The rooms fail with StoreFull if they do not fit the default quota."""
     with Postgres() as server:
         for part in parts or ("migration", "rooms", "day"):
-            results[part] = asyncio.run(_measure(server, part))
-            results[f"{part}_load"] = round(os.getloadavg()[0], 1)
-    print(json.dumps(results, indent=1))
+            print(part, asyncio.run(_check(server, part)), flush=True)
 
 
 if __name__ == "__main__":

@@ -226,20 +226,14 @@ async def large_state(cluster: LocalCluster, megabytes: int) -> dict[str, Any]:
         "snapshot_s": round(stored_s - began_s, 1),
         "during_snapshot": _slowest_ms(timings, began_s, ended_s),
         "without_snapshot": _slowest_ms(timings, ended_s, math.inf),
-        "ttl_s": TTL_S,
     }
 
 
 def main(calls: int = 1_000_000, megabytes: int = 50) -> None:
-    """Print the figures as JSON."""
-    results: dict[str, Any] = {"load_before": round(os.getloadavg()[0], 1)}
-    for measure, size in ((many_calls, calls), (large_state, megabytes)):
-        began_s = time.monotonic()
+    """Run both checks, each on a new cluster."""
+    for check, size in ((many_calls, calls), (large_state, megabytes)):
         with tempfile.TemporaryDirectory() as directory, LocalCluster(directory, port=0) as cluster:
-            results[measure.__name__] = asyncio.run(measure(cluster, size))
-        results[f"{measure.__name__}_s"] = round(time.monotonic() - began_s)
-        print(results[measure.__name__], file=sys.stderr)
-    print(json.dumps(results, indent=1))
+            print(json.dumps(asyncio.run(check(cluster, size)), indent=1), flush=True)
 
 
 if __name__ == "__main__":

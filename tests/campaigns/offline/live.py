@@ -23,6 +23,8 @@ import quorate
 from quorate.recipes.objects.offline import tentative
 
 PROGRAMS = ("a", "b", "c")
+JUDGED_CALLS = 1000
+"""From this many calls on, the last tenth may take at most twice the CPU time of the first."""
 TIMEOUT_S = 120
 MARK = "!"
 
@@ -119,12 +121,10 @@ def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]
     for name, positions in results.items():
         assert positions == sorted(positions)
         assert [order[at] for at in positions] == [f"{name} {number}" for number in range(calls)]
-    return {
-        "committed": len(order),
-        "kills": kills * len(PROGRAMS),
-        "committed_at_kills": committed_at_kills,
-        "first_and_last_processor_ms": costs,
-    }
+    if calls >= JUDGED_CALLS:
+        assert committed_at_kills[0] < len(order), "no kill has interrupted the commits"
+        assert all(last < 2 * first for first, last in costs), f"calls get dearer: {costs} ms"
+    return {"committed": len(order)}
 
 
 if __name__ == "__main__":

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-import statistics
 import time
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -52,9 +51,6 @@ class Phase(NamedTuple):
     writes: int
     peak_rows: int
     peak_bytes: int
-    final_bytes: int
-    median_ms: float
-    p99_ms: float
     database_ms: float
     """The processor time of the client's session, for each write."""
 
@@ -64,20 +60,16 @@ def write(client: Client, database: Database, count: int) -> Phase:
     [(pid,)] = database.sql("SELECT pid FROM pg_stat_activity WHERE application_name = 'quorate'")
     session = psutil.Process(pid)
     processor_s = sum(session.cpu_times()[:2])
-    took: list[float] = []
     samples: list[tuple[int, int]] = []
     start_s = time.monotonic()
     for number in range(1, count + 1):
         time.sleep(max(start_s + number / WRITES_PER_S - time.monotonic(), 0))
-        began_s = time.monotonic()
         client.put(f"key/{number % KEYS}", os.urandom(VALUE_BYTES))
-        took.append(time.monotonic() - began_s)
         if number % SAMPLE_WRITES == 0:
             samples += database.sql(f"SELECT {ROWS}, {BYTES}")
     processor_s = sum(session.cpu_times()[:2]) - processor_s
     rows, sizes = zip(*samples, strict=True)
-    times_s = statistics.median(took), statistics.quantiles(took, n=100)[-1], processor_s / count
-    return Phase(count, max(rows), max(sizes), sizes[-1], *(round(1000 * s, 2) for s in times_s))
+    return Phase(count, max(rows), max(sizes), round(1000 * processor_s / count, 2))
 
 
 def run(_: Path, seconds: float, __: int) -> dict[str, Any]:

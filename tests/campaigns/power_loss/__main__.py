@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import contextlib
 import itertools
-import json
 import os
 import random
 import subprocess
@@ -151,7 +150,6 @@ def run_cuts(
                 cuts=1,
                 writes=ledger.writes,
                 locks=len(ledger.tokens),
-                lost_releases=ledger.lost_releases(contents),
             )
             violations = list(ledger.violations(contents))
             if any(token <= last_token for token in ledger.tokens):
@@ -181,16 +179,13 @@ def main(cuts: int, seed: int | None = None) -> None:
     seed = random.randrange(10**6) if seed is None else seed
     print(f"seed {seed}", file=sys.stderr)
     random.seed(seed)
-    rows = []
     for kind, file_system in itertools.product(REPLICAS, FILE_SYSTEMS):
         totals = Counter[str]()
         while left := cuts - totals["cuts"]:
             if violations := run_cuts(kind, file_system, min(left, CUTS_PER_STORE), totals):
                 sys.exit("\n".join([f"{kind} on {file_system}:", *violations]))
         lost = run_control(kind, file_system)
-        rows.append({"store": kind, "file_system": file_system, **totals, "lost_in_control": lost})
-        print(rows[-1], file=sys.stderr)
-    print(json.dumps({"seed": seed, "rows": rows}, indent=2))
+        print(f"{kind} on {file_system}: {dict(totals)}; the control lost {lost} keys", flush=True)
 
 
 if __name__ == "__main__":

@@ -77,10 +77,6 @@ class Ledger:
             case Step.RELEASED:
                 self._released_at[event.number] = position
 
-    def lost_releases(self, after: Contents) -> int:
-        """How many locks are held although their release had returned."""
-        return sum(token in self._released_at for token in after.tokens.values())
-
     def violations(self, after: Contents) -> Iterator[str]:
         """Describe each difference that no guarantee allows."""
         for key in sorted(self._attempted.keys() | after.versions.keys()):

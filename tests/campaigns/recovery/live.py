@@ -1,14 +1,13 @@
 """The lasting faults on real servers. Slow flushes need strace, and the permission to attach it.
 
 To run it: `PYTHONPATH=tests python -m campaigns.recovery.live [PATTERN]`, where the pattern chooses
-among names such as "postgres: silent sockets". It prints the figures as JSON.
+among names such as "postgres: silent sockets".
 """
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import re
 import subprocess
 import sys
@@ -226,7 +225,7 @@ async def _observe(site: Site, store: str, fault: LastingFault) -> Recovery:
 
 
 def main(pattern: str = "") -> None:
-    """Run each fault on each kind of store, print all figures, and then check them."""
+    """Run each fault on each kind of store, and then check all results."""
     results = {}
     for store, kind in SITES.items():
         for fault in LastingFault:
@@ -237,11 +236,8 @@ def main(pattern: str = "") -> None:
                         _observe(kind(store, fault, stack), store, fault)
                     )
                 print(f"{store}: {fault}: {results[store, fault]}", file=sys.stderr)
-    rows = [
-        {"store": store, "fault": fault, **recovery._asdict()}
-        for (store, fault), recovery in results.items()
-    ]
-    print(json.dumps({"rows": rows}, indent=1))
+    if not results:
+        sys.exit(f"{pattern!r} matches no case, such as 'postgres: silent sockets'")
     for (store, fault), recovery in results.items():
         recovery.check(store, fault)
 
