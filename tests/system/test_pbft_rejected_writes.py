@@ -80,6 +80,7 @@ def test_a_revoked_token_is_a_certain_failure() -> None:
     in_cluster(work)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "rejection",
     [

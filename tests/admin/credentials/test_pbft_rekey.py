@@ -96,6 +96,7 @@ def test_a_silent_replica_does_not_lower_the_recovery_point(
     assert pbft_rekey.recovery_point(checkpoints, members) == estimate + 2 * credentials.WINDOW
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.parametrize("is_recovered", [True, False])
 def test_the_view_change_of_a_replaced_disk_does_not_count(is_recovered: bool) -> None:

@@ -42,6 +42,7 @@ def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
     assert 0 < first < second
 
 
+@pytest.mark.slow
 def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
     client: Client, capfd: pytest.CaptureFixture[str]
 ) -> None:

@@ -8,6 +8,8 @@ import sqlite3
 import threading
 from pathlib import Path
 
+import pytest
+
 import quorate
 from quorate import AsyncClient, Client, ShardRun
 from support.recipes.jobs.shards import JOB, Fleet
@@ -30,6 +32,7 @@ async def running_fleet(world: World) -> Fleet:
     return fleet
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_lock_of_the_job_is_free_only_when_its_shards_have_stopped(world: World) -> None:
     """A singleton of Quorate 0.1.0 knows nothing but this lock, and neither does a script."""

@@ -98,6 +98,7 @@ async def test_idle_shards_write_nothing(world: World) -> None:
     assert (fleet.loads, (await fleet.operator.info()).revision) == ([2, 2], before)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing(
     world: World,
@@ -121,6 +122,7 @@ async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing
         assert fleet.loads == [6]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_failing_shard_backs_off_in_its_worker_and_is_reported(world: World) -> None:
     """Shard 1 fails at once, so it starts after 0, 1, 3 and 7 s, and next after 15 s."""
@@ -199,6 +201,7 @@ async def test_a_pause_outlasts_a_change_of_the_number_and_forget_leaves_no_key(
     assert await fleet.operator.range(prefix="quorate/") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [(4, 6), (6, 4), (0, 4), (4, 0)])
 def test_another_number_starts_only_after_all_shards_of_the_former_have_stopped(
     old: int, new: int
@@ -251,6 +254,7 @@ async def test_a_shard_looks_for_another_number_after_it_has_got_its_lock(world:
     assert not fleet.clients["a"].health().problems
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_all_shards_share_one_layout_which_rises_with_the_number_the_store_and_a_pause(
     world: World,

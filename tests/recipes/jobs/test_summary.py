@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from quorate import JobRun, RunOutcome
 from quorate.cli.service.jobs import _job_row, _remarks
 from quorate.recipes.jobs.summary import summarize
@@ -12,6 +14,7 @@ from support.simulator import World, simulate
 from support.waiting import eventually
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_failing_job_is_never_shown_as_idle_and_never_without_its_error(
     world: World,

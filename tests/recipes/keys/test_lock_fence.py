@@ -104,6 +104,7 @@ async def _put_atomically(t: quorate.AsyncTransaction) -> None:
     t.put("a", await t.get("a", 0) + 1)
 
 
+@pytest.mark.slow
 @on_site
 async def test_each_write_takes_effect_for_a_holder_and_none_for_a_former_one(site: Site) -> None:
     """The former holder still sees `held`, so it is the store that rejects its writes."""

@@ -122,6 +122,7 @@ async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site:
     assert page.call_count == 1
 
 
+@pytest.mark.slow
 @on_site
 async def test_many_small_objects_are_listed_and_verified_in_a_few_requests(site: Site) -> None:
     """100 objects have 500 keys. The pages have 1, 4, 16, 64, 256 and 1,024 keys, and only the two

@@ -345,6 +345,7 @@ def test_a_python_error_is_explained_by_a_count_that_is_too_low() -> None:
     assert "acceptors=0" in game.state["error"]
 
 
+@pytest.mark.slow
 def test_only_traitors_beyond_the_limit_are_too_many() -> None:
     """Each world is within its limit, even with faulty clients. Three generals need signatures."""
     for name, chapter in chapters().items():

@@ -64,6 +64,7 @@ async def test_steady_calls_do_not_fill_the_store(site: Site) -> None:
     assert reasons_of(other) == []
 
 
+@pytest.mark.slow
 @on_site
 async def test_a_full_store_takes_only_default_keys_after_ten_minutes(site: Site) -> None:
     """No process has these objects open, so the sweep of another object's call must find them."""

@@ -99,6 +99,7 @@ async def test_a_call_keeps_its_oldest_and_newest_attempts_open(
         assert (member.sent, member.most_open) == (6, ATTEMPTS_MAX)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "delays_s", [[6], [LOST] * 5 + [0]], ids=["slow reads", "reads are lost for 9 s"]
 )
