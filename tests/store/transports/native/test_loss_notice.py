@@ -21,7 +21,7 @@ async def test_a_recipe_that_recovers_by_itself_leaves_the_error_to_the_program(
     key: bytes, is_told: bool
 ) -> None:
     def is_rejected(key: bytes) -> bool:
-        return notice.intercept(Query(1, [Get(key)]), asyncio.Event(), mock.Mock())
+        return notice.reject_if_due(Query(1, [Get(key)]), asyncio.Event(), mock.Mock())
 
     notice = LossNotice("the database has failed over")
     assert not is_rejected(b"own")

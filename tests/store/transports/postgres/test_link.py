@@ -160,11 +160,11 @@ async def test_each_admission_reports_the_grace_period_of_the_store(world: World
 async def test_a_loss_is_reported_over_the_next_link_if_the_first_one_closes(world: World) -> None:
     notice, query = LossNotice("a failover"), messages.Query(1, [GET])
     closed, responses = asyncio.Event(), list[Any]()
-    assert not notice.intercept(query, closed, responses.append)
+    assert not notice.reject_if_due(query, closed, responses.append)
     notice.note_loss()
-    assert notice.intercept(query, closed, responses.append)
+    assert notice.reject_if_due(query, closed, responses.append)
     closed.set()
     await asyncio.sleep(0.01)
-    assert notice.intercept(query, asyncio.Event(), responses.append)
+    assert notice.reject_if_due(query, asyncio.Event(), responses.append)
     await asyncio.sleep(0.01)
     assert [response.code for response in responses] == [Code.WRITES_LOST]

@@ -42,17 +42,21 @@ class LossNotice:
     def raise_if_due(self) -> None:
         """Raise WritesLost if a loss is unreported. Call this only if `names_own_key` is true.
 
-        This is `intercept` for a transport that has no links, and sends each request by itself.
+        This is `reject_if_due` for a transport that has no links, and sends each request by itself.
         """
         self._has_used_keys = True
         if self._is_due:
             self._is_due = False
             raise self._error()
 
-    def intercept(
+    def reject_if_due(
         self, request: Any, link_lost: asyncio.Event, respond: Callable[[Any], None]
     ) -> bool:
-        """Return whether a request must not be sent. `respond` then gets its error soon."""
+        """Reject a request for the program's own keys if a loss is unreported, and note their use.
+
+        Returns whether the request was rejected. It must then not be sent, and `respond` soon gets
+        its error.
+        """
         if self._has_used_keys and not self._is_due:
             return False
         if not isinstance(request, messages.Write | messages.Query):
