@@ -16,13 +16,20 @@ def lines(encoder: msgspec.json.Encoder, *values: object) -> bytes:
 
 def _line(encoder: msgspec.json.Encoder, value: object) -> bytes:
     text = encoder.encode(value)
-    # The encoder writes infinity and NaN as null, so a line with a null is encoded again, more
-    # slowly. Most records end with a null for an unknown cause, which is certainly not a float.
-    expected_nulls = int(text.endswith(b'"cause":null}'))
-    if text.count(b"null") > expected_nulls:
+    # The encoder writes infinity and NaN as null, so a line with an unexplained null is encoded
+    # again, more slowly.
+    if text.count(b"null") > _none_fields(value):
         plain = msgspec.to_builtins(value, enc_hook=encoder.enc_hook, order="deterministic")
         text = msgspec.json.encode(_with_float_objects(plain))
     return text + b"\n"
+
+
+def _none_fields(value: object) -> int:
+    """Count the fields of a struct that are written as null because they are None."""
+    # Counting a field that is omitted would let one infinity pass, which would be read as None.
+    if not isinstance(value, msgspec.Struct) or value.__struct_config__.omit_defaults:
+        return 0
+    return sum(field is None for field in msgspec.structs.astuple(value))
 
 
 def value_of(text: bytes) -> Any:
