@@ -12,10 +12,22 @@ from docsite.playground import play_link
 from quorate.protocols import find
 from quorate.workbench.labs import all_labs
 from quorate.workbench.studies.lecture import Claim, claims, find_claim
-from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
+from quorate.workbench.studies.lecture.outline import CHAPTERS, chapter_of
 from quorate.workbench.studies.lecture.systems import SYSTEMS
 
 INDEX = "lecture/index.md"
+SHOWN_BY = {
+    "Consensus": "consensus-decides-a-proposed-value",
+    "Committing Distributed Transactions": "2pc-blocks",
+    "2PC": "2pc-commits-if-unanimous",
+    "2PC: Phase 1": "2pc-logs-before-it-sends",
+    "Rounds and Ballots": "paxos-tolerates-message-loss",
+    "Phase 2-3: Leading a Round": "majority-acceptance-is-the-point-of-no-return",
+    "Success and Failure": "paxos-may-succeed-unnoticed",
+    "Safety: Outline": "majorities-intersect",
+    "Practical BFT": "pbft-prepares-commits-and-replies",
+}
+"""Headings whose content is covered by a claim under another heading, with that claim."""
 LAB_OF = {"The CAP theorem": "replicated_store"}
 """Chapters without a lab of their own, with the lab of another chapter that applies their idea."""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import importlib
 import inspect
 import re
@@ -9,7 +10,6 @@ from pathlib import Path
 
 import pytest
 
-from quorate._util.exports import source_owner
 from support.meta.source import (
     NEED_A_PROJECT,
     PACKAGE,
@@ -18,6 +18,7 @@ from support.meta.source import (
     label,
     module,
     tracked,
+    tree,
 )
 from support.paths import CAMPAIGNS, SUPPORT, TESTS
 
@@ -39,11 +40,13 @@ def test_each_public_method_has_a_docstring() -> None:
 
 def undocumented(path: Path) -> list[str]:
     home = importlib.import_module(module(path))
+    # The `__module__` of an error names its public package, so only the source shows its home.
+    defined = {node.name for node in ast.walk(tree(path)) if isinstance(node, ast.ClassDef)}
     return [
         f"{name}.{method}"
         for name, cls in vars(home).items()
         if not name.startswith("_") and issubclass(type(cls), type)  # evaluates no lazy object
-        if inspect.getmodule(source_owner(cls)) is home
+        if name in defined
         for method in silent_methods(path, cls)
     ]
 

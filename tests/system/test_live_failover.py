@@ -10,9 +10,9 @@ import pytest
 
 from quorate import Client, LocalCluster
 from quorate.admin.setup.local_cluster_configs import prepare
-from quorate.admin.setup.supervisor import Supervisor
 from quorate.admin.status import cluster_status
 from quorate.store.transports.kinds import find_target
+from support.servers.scripted_supervisor import ScriptedSupervisor
 from support.system.failover import wait_for_settled_leader
 from support.waiting import HANG_S, wait_until
 
@@ -65,7 +65,7 @@ def test_a_stopped_leader_hands_over_and_a_killed_one_is_missed_at_once(tmp_path
 def test_a_leader_with_a_slow_disk_is_replaced_and_named(tmp_path: Path) -> None:
     """110 ms are too short for an election, so normally the leader itself hands over."""
     files = prepare(tmp_path, 3, 0, None, signed=False)
-    supervisor = Supervisor(tmp_path, files, program=("-c", WITH_SLOW_DISK))
+    supervisor = ScriptedSupervisor(tmp_path, files, WITH_SLOW_DISK)
     where = supervisor.connection.reveal()
 
     def is_replaced_and_named() -> bool:

@@ -12,8 +12,6 @@ if TYPE_CHECKING:
 
     Class = TypeVar("Class", bound=type)
 
-_defining_modules: dict[object, str] = {}
-
 
 def lazy(
     package: str, exports: Mapping[str, Sequence[str]]
@@ -40,7 +38,6 @@ def exported_by(package: str) -> Callable[[Class], Class]:
     """
 
     def rename(cls: Class) -> Class:
-        _defining_modules[cls] = cls.__module__
         cls.__module__ = package
 
         # The stored error of a tentative call is looked up in the namespace of its module, without
@@ -50,9 +47,3 @@ def exported_by(package: str) -> Callable[[Class], Class]:
         return cls
 
     return rename
-
-
-def source_owner(definition: object) -> object:
-    """Return the module that defines a class with `exported_by`, and any other definition as is."""
-    name = _defining_modules.get(definition)
-    return definition if name is None else sys.modules[name]

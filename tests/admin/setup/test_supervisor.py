@@ -19,6 +19,8 @@ from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.admin.setup.supervisor import BOOTSTRAPPED_FILE, Supervisor
 from quorate.errors import UsageError
 from quorate.store.api.status_report import ReplicaRole, Report
+from support.paths import TESTS
+from support.servers.scripted_supervisor import ScriptedSupervisor
 from support.waiting import wait_until
 
 IDLE = "import sys; sys.stdin.read()"
@@ -27,7 +29,7 @@ IDLE = "import sys; sys.stdin.read()"
 def supervisor_of(directory: Path, script: str, nodes: int = 1) -> Supervisor:
     """A supervisor that runs a script in place of each replica."""
     files = prepare(directory, nodes, 0, None, signed=False)
-    return Supervisor(directory, files, program=("-c", script))
+    return ScriptedSupervisor(directory, files, script)
 
 
 @pytest.mark.parametrize(
@@ -115,11 +117,12 @@ def test_a_paused_replica_ends_with_the_program_that_started_it(tmp_path: Path) 
     (file,) = prepare(tmp_path, 1, 0, None, signed=False)
     replica = "import sys; held = open(sys.argv[3][:-7] + 'alive', 'w'); sys.stdin.read()"
     program = f"""
-import os, signal
+import os, signal, sys
 from pathlib import Path
-from quorate.admin.setup.supervisor import Supervisor
+sys.path.append({str(TESTS)!r})
+from support.servers.scripted_supervisor import ScriptedSupervisor
 file = Path({str(file)!r})
-supervisor = Supervisor(file.parent, [file], program=("-c", {replica!r}))
+supervisor = ScriptedSupervisor(file.parent, [file], {replica!r})
 supervisor.spawn()
 open({str(tmp_path / "alive")!r}).close()
 pid = supervisor.processes["n1"].pid
@@ -146,9 +149,10 @@ def test_replicas_end_with_the_program_that_started_them_although_its_fork_runs_
     program = f"""
 import os, sys
 from pathlib import Path
-from quorate.admin.setup.supervisor import Supervisor
+sys.path.append({str(TESTS)!r})
+from support.servers.scripted_supervisor import ScriptedSupervisor
 file = Path({str(file)!r})
-supervisor = Supervisor(file.parent, [file], program=("-c", {replica!r}))
+supervisor = ScriptedSupervisor(file.parent, [file], {replica!r})
 supervisor.spawn()
 open({str(tmp_path / "alive")!r}).close()
 if os.fork():

@@ -77,7 +77,6 @@ class Supervisor:
         configs: The configuration of each replica that `spawn` starts.
         processes: The processes that were started, and not yet killed or stopped, by node.
         options: More arguments of `quorate serve`, by node.
-        program: The arguments of Python that run a replica instead of `-m quorate`.
     """
 
     _orphans: ClassVar[dict[Path, Supervisor]] = {}
@@ -91,13 +90,11 @@ class Supervisor:
         *,
         options: Mapping[NodeId, Sequence[str]] | None = None,
         record: bool = False,
-        program: Sequence[str] = (),
     ) -> None:
         self.directory = directory
         self.configs = [load_config(file, only_tuning(Config, os.environ)) for file in files]
         self.processes: dict[NodeId, subprocess.Popen[bytes]] = {}
         self.options = options or {}
-        self.program = program
         self._record = record
         self._log_offsets: dict[NodeId, int] = {}  # the size of each log at the latest start
         self._restarts: dict[NodeId, _Restarts] = {}
@@ -304,10 +301,9 @@ class Supervisor:
         recording = self.directory / f"{node}.trace"
         if self._record and not recording.exists():
             options += ["--record", str(recording)]
-        if not options and not self.program:
+        if not options:
             return ["-m", "quorate.server", file]  # starts in half the time
-        program = self.program or ("-m", "quorate")
-        return [*program, "serve", "--config", file, "--with-parent", *options]
+        return ["-m", "quorate", "serve", "--config", file, "--with-parent", *options]
 
     def _open_log(self, node: NodeId) -> BinaryIO:
         path = self.directory / f"{node}.log"

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from docsite import findings
 from docsite import lecture as site
+from docsite.lecture import SHOWN_BY
 from quorate._platform import shell
 from quorate.cli import run
 from quorate.kernel import Context, Header, NodeId, Trace
@@ -21,7 +22,7 @@ from quorate.workbench.mutants.paxos import paxos
 from quorate.workbench.playground.links import run_in
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Claim, Example
-from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
+from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS
 
 
 @pytest.mark.nightly(

@@ -103,17 +103,3 @@ def headings_between(first: str, last: str) -> tuple[str, ...]:
 def chapter_of(heading: str) -> str:
     """Return the chapter that contains a heading."""
     return next(chapter for chapter, headings in CHAPTERS.items() if heading in headings)
-
-
-SHOWN_BY = {
-    "Consensus": "consensus-decides-a-proposed-value",
-    "Committing Distributed Transactions": "2pc-blocks",
-    "2PC": "2pc-commits-if-unanimous",
-    "2PC: Phase 1": "2pc-logs-before-it-sends",
-    "Rounds and Ballots": "paxos-tolerates-message-loss",
-    "Phase 2-3: Leading a Round": "majority-acceptance-is-the-point-of-no-return",
-    "Success and Failure": "paxos-may-succeed-unnoticed",
-    "Safety: Outline": "majorities-intersect",
-    "Practical BFT": "pbft-prepares-commits-and-replies",
-}
-"""Headings whose content is covered by a claim under another heading, with that claim."""
