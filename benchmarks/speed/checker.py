@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Annotated, Any
 
 from benchmarks.machine import describe_machine
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Json, Option
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
@@ -47,7 +47,7 @@ def check_command(
     json: Json = False,
 ) -> int:
     """Measure both engines of the model checker on growing worlds."""
-    rows = list(terminal.progress(measure(participants_max), _name))
+    rows = list(progress_display.progress(measure(participants_max), _name))
     growing = [r for r in rows if r["protocol"] == "gray_lamport_commit" and r["distinct"] > LARGE]
     data: Row = {
         "machine": describe_machine(),

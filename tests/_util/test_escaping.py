@@ -11,7 +11,7 @@ import pytest
 
 from quorate._util import terminal
 from quorate._util.escaping import shortened
-from quorate._util.progress import progress_on_stderr
+from quorate._util.progress_display import progress_on_stderr
 from quorate.cli import streams
 from quorate.server.log_format import JsonFormatter, TextFormatter
 from quorate.store.api.errors import Code, error_for

@@ -1,4 +1,4 @@
-"""Tables, lists, colour and progress on a terminal."""
+"""Tables, lists and colour on a terminal."""
 
 from __future__ import annotations
 
@@ -21,24 +21,6 @@ def test_a_column_of_text_is_wrapped_beside_its_name(capsys: pytest.CaptureFixtu
 def test_brackets_in_a_table_are_text(capsys: pytest.CaptureFixture[str]) -> None:
     terminal.table(("a",), [("[bold]x",)])
     assert "[bold]x" in capsys.readouterr().out
-
-
-def test_progress_is_shown_only_after_a_while(monkeypatch: pytest.MonkeyPatch) -> None:
-    now = 0.0
-    monkeypatch.setattr(terminal.time, "monotonic", lambda: now)
-    out = io.StringIO()
-    ticker = terminal.Ticker(out)
-    ticker.show("10 seeds")
-    assert out.getvalue() == ""
-    now = terminal.PROGRESS_AFTER_S + 0.1
-    ticker.show("20 seeds")
-    ticker.close()
-    assert "20 seeds" in out.getvalue()
-
-
-def test_no_progress_is_shown_if_stderr_is_not_a_terminal() -> None:
-    with terminal.ticker() as tick:
-        assert tick is None
 
 
 class Terminal(io.StringIO):

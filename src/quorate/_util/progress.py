@@ -1,13 +1,9 @@
-"""The progress of long operations, and its display on stderr."""
+"""The progress of long operations. `progress_display` shows it on a terminal."""
 
 from __future__ import annotations
 
-import contextlib
-import sys
 import time
-from collections.abc import Callable, Iterator
-
-from quorate._util.escaping import escaped, unescaped
+from collections.abc import Callable
 
 OnProgress = Callable[[str, int, int], None]
 """Called with the name of the current step, how much of it is done, and how much there is."""
@@ -36,29 +32,3 @@ def progress_lines(write: Callable[[str], object]) -> OnProgress:
             write(f"{step}: {percent(done, total)}%")
 
     return show
-
-
-@contextlib.contextmanager
-def progress_on_stderr() -> Iterator[OnProgress]:
-    """Yield a callback that shows a temporary bar on a terminal, and otherwise writes lines."""
-    if not sys.stderr.isatty():
-        yield progress_lines(lambda line: print(line, file=sys.stderr))
-        return
-    from rich.console import Console  # slow to import
-    from rich.markup import escape
-    from rich.progress import Progress
-
-    console = Console(file=unescaped(sys.stderr))
-    # If rich redirected stderr, it would interpret the escape sequences in warnings.
-    with Progress(
-        console=console, transient=True, redirect_stdout=False, redirect_stderr=False
-    ) as bar:
-        task = bar.add_task("starting", total=None)
-
-        def show(step: str, done: int, total: int) -> None:
-            step = escape(escaped(step))
-            if step != bar.tasks[0].description:  # each step has its own estimate of the time
-                bar.reset(task, description=step, total=total, completed=done)
-            bar.update(task, total=total, completed=done)
-
-        yield show

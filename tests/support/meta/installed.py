@@ -125,7 +125,7 @@ def basics() -> None:
 
 
 def draw_a_progress_bar() -> None:
-    from quorate._util.progress import progress_on_stderr
+    from quorate._util.progress_display import progress_on_stderr
 
     class Terminal(io.StringIO):
         def isatty(self) -> bool:

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
-from quorate._util.progress import progress_on_stderr
+from quorate._util.progress_display import progress_on_stderr
 from quorate._util.sizes import format_count
 from quorate.admin.backups.backup import save_store
 from quorate.admin.backups.force_new_cluster import salvage

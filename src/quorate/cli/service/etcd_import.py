@@ -6,7 +6,7 @@ import asyncio
 from typing import TYPE_CHECKING, Annotated
 
 from quorate._util.parameters import Argument, Option
-from quorate._util.progress import progress_on_stderr
+from quorate._util.progress_display import progress_on_stderr
 from quorate._util.sizes import format_count
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store

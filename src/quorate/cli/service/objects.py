@@ -13,7 +13,7 @@ from quorate._util import terminal
 from quorate._util.escaping import escaped, escaped_json
 from quorate._util.files import explain_os_errors, write_file
 from quorate._util.parameters import Argument, Json, Option
-from quorate._util.progress import progress_on_stderr
+from quorate._util.progress_display import progress_on_stderr
 from quorate.admin.objects.object_export import (
     encode_export,
     export_from_backup,

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_count
 from quorate.protocols import Protocol, all_protocols, find, settings_of
@@ -46,7 +46,7 @@ def cost_command(
     chosen = all_protocols() if protocol is None else (find(protocol),)
     rows = [
         row
-        for entry in terminal.progress(chosen, lambda protocol: protocol.name)
+        for entry in progress_display.progress(chosen, lambda protocol: protocol.name)
         for row in cost_rows(entry)
     ]
 

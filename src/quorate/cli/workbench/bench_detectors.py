@@ -7,7 +7,7 @@ from typing import Annotated
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Json, Option
 from quorate.workbench.studies.detectors.classes import (
     CLASSIFIED,
@@ -63,14 +63,16 @@ def measure(seeds: int) -> DetectorFigures:
     """Measure the quality of every detector, and classify it under every model."""
     rows: list[Metric] = []
     graded = product(DETECTORS, FAULTS)
-    for detector, kind in terminal.progress(graded, lambda pair: f"{pair[0].name}: {pair[1]}"):
+    for detector, kind in progress_display.progress(
+        graded, lambda pair: f"{pair[0].name}: {pair[1]}"
+    ):
         rows += grade(detector, kind, seeds)
     rows += map(first_ask, (4, 8, 16))
 
     classified = product(CLASSIFIED, MODELS)
     classes = [
         classify(detector, model, seeds)
-        for detector, model in terminal.progress(
+        for detector, model in progress_display.progress(
             classified, lambda pair: f"{pair[0].name}: {pair[1].name}"
         )
     ]

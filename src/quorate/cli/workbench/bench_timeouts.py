@@ -8,7 +8,7 @@ from typing import Annotated
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Json, Option
 from quorate.workbench.studies.paxos_timeouts import (
     DELAY_MS,
@@ -46,7 +46,7 @@ def timeouts_command(
 
     Time is virtual, so the same seeds give the same results on any machine.
     """
-    rows = list(terminal.progress(sweep(seeds), lambda row: f"{row.timeout_ms} ms"))
+    rows = list(progress_display.progress(sweep(seeds), lambda row: f"{row.timeout_ms} ms"))
     if plot is not None:
         draw(rows, plot)
     if json:

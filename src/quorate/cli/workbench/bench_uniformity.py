@@ -8,7 +8,7 @@ from typing import Annotated
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Json, Option
 from quorate.workbench.studies.plots import check_can_plot, picture
 from quorate.workbench.studies.uniformity_cost import (
@@ -48,7 +48,7 @@ def uniformity_command(
     All protocols run under the same seeded faults. Time is virtual, so the same seeds give the same
     results on any machine.
     """
-    rows = list(terminal.progress(compare(seeds), lambda row: row.flavour))
+    rows = list(progress_display.progress(compare(seeds), lambda row: row.flavour))
     figures = UniformityFigures(NODES, seeds, MESSAGES, HANDLE_US, rows)
     if plot is not None:
         draw(rows, plot)

@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.sizes import format_count
 from quorate.cli.workbench.file_warnings import unchecked_in_file
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
@@ -82,7 +82,7 @@ def run_and_report(
 def _run_seeds(
     task: Task, total: int, executor: Executor | None, keep_going: bool, what: str
 ) -> Campaign:
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         result = campaign(
             task,
             first=0,

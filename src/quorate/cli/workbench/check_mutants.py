@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate.workbench.modelcheck import Status, check
 from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim.campaigns import Task, campaign
@@ -63,7 +63,7 @@ def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bo
     Returns the exit code of the command.
     """
     results: list[MutantResult] = []
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         for mutant in (mutant for protocol in protocols for mutant in find_mutants(protocol)):
             if tick:
                 tick.show(f"{mutant.protocol}: {mutant.name}")

@@ -5,11 +5,11 @@ from __future__ import annotations
 import time
 
 from quorate._platform.process_info import resident_bytes
-from quorate._util import terminal
+from quorate._util import progress_display
 from quorate.workbench.modelcheck.search import Progress
 
 
-def progress_on(tick: terminal.Ticker) -> Progress:
+def progress_on(tick: progress_display.Ticker) -> Progress:
     """Return a function that shows the progress of a search."""
     began = time.monotonic()
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
@@ -64,7 +64,7 @@ def check_spec_file(
     if trace is not None:
         check_spec_trace_name(trace)
     state = target.state()
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         result = check_spec(state, progress=progress_on(tick) if tick else None, **options)
     if trace is not None:
         target.write_trace(trace, result.violation)

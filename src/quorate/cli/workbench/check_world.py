@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.file_warnings import unchecked_in_file
@@ -43,7 +43,7 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
     Returns the exit code: 0 if all properties hold, 1 if one is violated, and 2 if that is unknown.
     """
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
-    with checking_determinism(Task.of(header)), terminal.ticker() as tick:
+    with checking_determinism(Task.of(header)), progress_display.ticker() as tick:
         result = check(
             world, header=header, progress=progress_on(tick) if tick else None, **options
         )

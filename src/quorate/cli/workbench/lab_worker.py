@@ -21,7 +21,7 @@ from typing import Any
 
 from quorate._platform.process_info import activity
 from quorate._platform.processes import limit_memory
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate.cli.hang_detector import detect_hangs
 from quorate.cli.workbench.shrink_report import print_shrunk
 from quorate.errors import QuorateError, UsageError
@@ -137,7 +137,7 @@ class Stopwatch:
 def _wait(connection: Connection, stopwatch: Stopwatch, timeout_s: float) -> bool:
     """Wait for the child's result, and show the time on a terminal. Returns False on a timeout."""
     began = time.monotonic()
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         while not connection.poll(POLL_S):
             if stopwatch.sample() > timeout_s:
                 return False

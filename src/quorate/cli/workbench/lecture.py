@@ -8,7 +8,7 @@ from difflib import SequenceMatcher
 from itertools import count
 from typing import Annotated, Any
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.workbench.lecture_cap import Live, Plot, Runs, cap
 from quorate.errors import UsageError
@@ -150,7 +150,7 @@ def _check(chosen: tuple[Claim, ...], in_short: bool, json: bool) -> int:
     if not json:
         subject = "claims" if in_short else "claim"
         print(f"Checking the {subject}, which may take a while.", flush=True)
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         rows = list(_run(chosen, in_short, tick, json))
 
     failed = [row["name"] for row in rows if row["verdict"] != "holds"]
@@ -164,7 +164,7 @@ def _check(chosen: tuple[Claim, ...], in_short: bool, json: bool) -> int:
 
 
 def _run(
-    chosen: tuple[Claim, ...], in_short: bool, tick: terminal.Ticker | None, quiet: bool
+    chosen: tuple[Claim, ...], in_short: bool, tick: progress_display.Ticker | None, quiet: bool
 ) -> Iterator[dict[str, Any]]:
     """Check claims one after the other, and report each."""
     chapter = ""

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.parameters import Option
 from quorate.runtime import run
 from quorate.workbench.studies.cap.experiment import (
@@ -71,7 +71,7 @@ def cap(runs: int | None, live: bool, plot: Path | None, json: bool) -> int:
 def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
     """Run every store `runs` times. Each run has its own seed, and so different calls."""
     transcripts = []
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         for seed in range(runs):
             if tick:
                 tick.show(f"run {seed + 1} of {runs}")

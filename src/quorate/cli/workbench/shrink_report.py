@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.sizes import format_count
 from quorate.errors import UsageError
 from quorate.kernel import Kind, Trace
@@ -25,7 +25,7 @@ STEPS_SHOWN = 30
 
 def try_to_shrink(trace: Trace) -> Shrunk | None:
     """Return a small trace that fails in the same way. If there is none, warn and return None."""
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         try:
             return shrink(
                 trace,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from quorate._platform import shell
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate._util.sizes import format_count
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.workbench import display
@@ -29,7 +29,7 @@ def simulate_spec_file(
     """
     if trace is not None:
         check_spec_trace_name(trace)
-    with terminal.ticker() as tick:
+    with progress_display.ticker() as tick:
         walks = simulate_spec(
             target.state(),
             seeds,

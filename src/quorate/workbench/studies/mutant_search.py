@@ -16,7 +16,7 @@ from contextlib import closing
 
 import msgspec
 
-from quorate._util import terminal
+from quorate._util import progress_display, terminal
 from quorate.kernel import Kind, World
 from quorate.workbench.mutants import find_mutant, find_mutants
 from quorate.workbench.sim.campaigns import Task
@@ -131,7 +131,9 @@ def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> i
     with closing(spread(search, work, executor)) as results:
         try:
             found.extend(
-                terminal.progress(results, lambda result: f"{result.protocol} {result.mutant}")
+                progress_display.progress(
+                    results, lambda result: f"{result.protocol} {result.mutant}"
+                )
             )
         except KeyboardInterrupt:
             terminal.warn(f"interrupted after {len(found)} of {len(work)} searches")
