@@ -50,6 +50,9 @@ class SyncMarks:
     def _new_name(self) -> Path:
         return self._directory / f"end-{secrets.token_hex(4)}"
 
+    def _note_owner(self) -> None:
+        self._owner = self.identity.encode().ljust(_IDENTITY_BYTES)
+
     def open_inner(self) -> None:
         """Open or create the inner mark."""
         found = inner_marks(self._directory)
@@ -66,7 +69,7 @@ class SyncMarks:
 
     def open_outer(self) -> None:
         """Open or create the outer mark, unless the parent directory is not writable."""
-        self._owner = self.identity.encode().ljust(_IDENTITY_BYTES)
+        self._note_owner()
         with contextlib.suppress(OSError):
             flags = os.O_RDWR | os.O_CREAT
             self._outer = open_file(used_mark(self._directory), flags, 0o600)
@@ -113,7 +116,7 @@ class SyncMarks:
         os.close(former)
         files.replace(self._directory / "new", self._inner_path)
         self._disk.sync_directory(self._directory)  # otherwise a crash could undo it
-        self._owner = self.identity.encode().ljust(_IDENTITY_BYTES)
+        self._note_owner()
 
     def close(self) -> None:
         """Close both marks."""
