@@ -32,7 +32,13 @@ from quorate.admin.store_admin import admin_of
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.init import Insecure, print_embedded, print_next_steps, print_replicas
-from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.service.options import (
+    Endpoints,
+    ProtocolName,
+    Timeout,
+    protocol_named,
+    require_store,
+)
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.recipes.keys.core import ClientCore
@@ -192,7 +198,7 @@ def restore_command(
         ),
     ] = None,
     protocol: Annotated[
-        Protocol, Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
+        ProtocolName, Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
     ] = "multi_paxos",
     insecure: Insecure = False,
     embedded: Annotated[
@@ -240,6 +246,7 @@ def restore_command(
 
     Locks and group memberships are not restored.
     """
+    protocol = protocol_named(protocol)
     if directory is not None and not embedded:
         raise UsageError("--dir requires --embedded; otherwise, pass the folder as an argument")
     folder = Path(destination)
