@@ -186,10 +186,24 @@ def test_each_scheduled_backup_writes_a_file(tmp_path: Path) -> None:
     assert len(commands) == 3
     with temporary_store(), Client(timeout=HANG_S) as client:
         client.put("colour", "green")
-        for number, (command, _, *options) in enumerate(commands):
+        (tmp_path / "connection").symlink_to(os.environ["QUORATE"])  # stands for the credential
+        for number, (command, _, *words) in enumerate(commands):
+            options = [word.replace("${CREDENTIALS_DIRECTORY}", str(tmp_path)) for word in words]
             (directory := tmp_path / str(number)).mkdir()
             assert quorate([command, str(directory), *options]) == 0
             assert [read_backup(file)[0].keys for file in directory.iterdir()] == [1]
+
+
+def test_the_backup_unit_names_its_credential_as_systemd_247_can() -> None:
+    """Debian 11 has that version. It loads credentials, but lacks the specifier %d."""
+    lines = files.BACKUP_UNIT.read_text().splitlines()
+    settings = "\n".join(line for line in lines if not line.startswith("#"))
+    assert "%d" not in settings
+    assert "LoadCredential=connection:" in settings
+    assert files.backup_commands()[-1][-2:] == [
+        "--endpoints",
+        "${CREDENTIALS_DIRECTORY}/connection",
+    ]
 
 
 def test_the_network_policy_admits_the_backup_job_but_only_replicas_to_the_peer_port() -> None:
