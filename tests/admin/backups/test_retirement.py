@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
+from quorate.admin.backups.backup import save_store
 from quorate.admin.store_admin import admin_of
 from quorate.store.api.key_layout import RETIRED_KEY
 from quorate.store.api.messages import Put
@@ -59,8 +60,11 @@ def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -
                     with pytest.raises(StoreRetired):
                         await call()
         file = world.host("operator").directory / "backup"
-        await admin_of(target).backup(file, 10)
-        _, store = read_backup(file)
+        saved = await admin_of(target).backup(file, 10)
+        loaded, store = read_backup(file)
+        assert saved == loaded
+        for info in saved, save_store(store, saved.cluster, file):
+            assert (info.keys, info.retired) == (1, True)  # only the colour, and not the marker
         assert store.is_retired
         store.detach_from_original(1)
         assert store.keyspace.get(RETIRED_KEY) is None
@@ -78,6 +82,33 @@ def test_a_retired_byzantine_cluster_rejects_each_kind_of_read() -> None:
                 await read
 
     beside_cluster(work)
+
+
+@pytest.mark.slow
+def test_a_byzantine_backup_does_not_count_the_marker() -> None:
+    """The store has one key of its own, both before and after its retirement."""
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("colour", "green")
+        admin, file = admin_of(find_target(cluster.members)), world.host("operator").directory / "b"
+        before = await admin.backup(file, 10)
+        await admin.retire(10)
+        after = await admin.backup(file, 10)
+        assert (before.keys, before.retired, after.keys, after.retired) == (1, False, 1, True)
+
+    beside_cluster(work)
+
+
+def test_a_value_that_spells_the_marker_does_not_retire_a_backup() -> None:
+    async def main(world: World) -> None:
+        start_service(world)
+        async with AsyncClient() as client:
+            await client.put("note", RETIRED_KEY)
+        file = world.host("operator").directory / "backup"
+        info = await admin_of(find_target(None)).backup(file, 10)
+        assert (info.keys, info.retired) == (1, False)
+
+    simulate(main, seeds=1)
 
 
 def test_a_plain_put_that_retires_the_store_is_reported() -> None:

@@ -20,7 +20,7 @@ from quorate.store.api.errors import Unavailable
 from quorate.store.replication.pbft import state_tree
 from quorate.store.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.store.replication.pbft.merkle import InnerNode
-from quorate.store.state.backup_file import BackupInfo, write_backup
+from quorate.store.state.backup_file import BackupInfo, has_retirement_marker, write_backup
 from quorate.store.state.state_machine import encode
 from quorate.store.transports.native.connection_manager import RETRY_S
 from quorate.store.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
@@ -38,11 +38,13 @@ async def back_up_pbft(
     cluster, tree = await copy_store(connector, timeout_s, on_progress)
     header, chunks = state_tree.snapshot_of(tree)
     info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
+    is_retired = False
     with write_backup(file, info) as writer:
         writer.add(encode(header))
         for chunk in chunks:
             writer.add(encode(chunk))
-    return info
+            is_retired |= has_retirement_marker(chunk)
+    return info.with_retirement(is_retired)
 
 
 async def copy_store(

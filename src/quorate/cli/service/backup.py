@@ -11,8 +11,6 @@ import time
 from pathlib import Path
 from typing import Annotated
 
-from msgspec.structs import replace
-
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
@@ -138,7 +136,7 @@ def backup_command(
             else:
                 info = asyncio.run(admin.backup(file, timeout, on_progress=on_progress))
 
-    _print(f"{file} has", replace(info, retired=retire), json)
+    _print(f"{file} has", info, json)
     if keep is not None:
         _delete_older(file, keep)
     if retire and not json:

@@ -24,7 +24,13 @@ from quorate._util.progress import OnProgress, no_progress
 from quorate._util.type_preparation import prepared
 from quorate.errors import UsageError
 from quorate.runtime.disk import Disk, write_all
-from quorate.store.state.state_machine import StateMachine, decode_chunk, decode_header
+from quorate.store.api.key_layout import RETIRED_KEY
+from quorate.store.state.state_machine import (
+    SnapshotChunk,
+    StateMachine,
+    decode_chunk,
+    decode_header,
+)
 
 FORMAT = 1
 MAGIC = b"QRTEBAK\n"
@@ -42,7 +48,7 @@ class BackupInfo(msgspec.Struct, frozen=True):
         keys: The number of keys, including those of locks and groups.
         created: When the backup was made, in seconds since 1970.
         format: The version of the file format.
-        retired: Whether the store had been retired. `read_backup` takes this from the store itself.
+        retired: Whether the store had been retired. A file does not say so; see `with_retirement`.
     """
 
     cluster: str
@@ -51,6 +57,19 @@ class BackupInfo(msgspec.Struct, frozen=True):
     created: float
     format: int = FORMAT
     retired: bool = False
+
+    def with_retirement(self, is_retired: bool) -> BackupInfo:
+        """Return the description for users, given the one in the file.
+
+        The file's description is written before the keys are seen. It therefore counts the key that
+        marks a retired store, although a restore drops that key.
+        """
+        return msgspec.structs.replace(self, keys=self.keys - is_retired, retired=is_retired)
+
+
+def has_retirement_marker(chunk: SnapshotChunk) -> bool:
+    """Return whether a part of a snapshot has the key that marks a retired store."""
+    return any(key == RETIRED_KEY for key, _ in chunk.items)
 
 
 class BackupWriter:
@@ -116,7 +135,7 @@ def read_backup(
                 raise msgspec.ValidationError(f"expected format {FORMAT}, got {info.format}")
             header = decode_header(next(records, b""))
             store = StateMachine.restored(header, map(decode_chunk, records))
-            return msgspec.structs.replace(info, retired=store.is_retired), store
+            return info.with_retirement(store.is_retired), store
     except OSError as error:
         raise UsageError(f"cannot read the backup {path}: {error.strerror}") from error
     except DECODE_ERRORS as error:
