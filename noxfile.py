@@ -330,7 +330,6 @@ NIGHTLY = {
 ETCD = "--etcd benchmarks/peers/bin"
 ONE_MS = 450
 """The delay in each direction, in µs, that makes a round trip on loopback take 1 ms."""
-FIGURES = Step("python scripts/figures.py benchmark")
 REDIS = (
     Step(
         "bash -c 'command -v redis-server || test -d build/redis-server"
@@ -341,152 +340,127 @@ REDIS = (
 )
 
 BENCHMARKS = {
-    "workbench": Part(
-        "the simulator, the checker or the viewer",
-        speed("simulate"),
-        speed("check", "--plot benchmarks/results/check.svg"),
-        record("cost", "-m quorate bench cost --json"),
-        record("viewer", "-m benchmarks.viewer"),
+    "clusters-rates": Part(
+        "the path of a call. Needs root",
+        script("cluster-peers"),
+        record("clusters-rates", "-m benchmarks.clusters rates []", delay_us=ONE_MS),
     ),
-    "ablation": Part(
-        "a search strategy. ARGS: seconds for each mutant",
-        record("ablation", "-m benchmarks.walks [10]"),
+    "clusters-loopback": Part(
+        "the CPU time of a call",
+        script("cluster-peers"),
+        record("clusters-loopback", "-m benchmarks.clusters rates []"),
     ),
-    "studies": Part(
-        "a failure detector, an atomic broadcast, or a store of the CAP study",
-        record("detectors", "-m quorate bench detectors --json"),
-        record("cap", "-m quorate lecture cap --json --plot benchmarks/results/cap.svg"),
-        record(
-            "uniformity",
-            "-m quorate bench uniformity --json --plot benchmarks/results/uniformity.svg",
-        ),
+    "clusters-tasks": Part(
+        "how concurrent calls or reads of an object share requests. Needs root",
+        script("cluster-peers"),
+        record("clusters-tasks", "-m benchmarks.clusters tasks []", delay_us=ONE_MS),
     ),
-    "lecture": Part(
-        "a claim of the lecture, or a run that it shows. ARGS: claims",
-        Step("python scripts/record_lecture.py []"),
-    ),
-    "service": Part(
-        "the path of a read or a write",
-        script("peers"),
-        speed("service", ETCD),
-        speed("security", ETCD),
-        speed("etcd-api", ETCD),
-        FIGURES,
-    ),
-    "failover": Part(
-        "elections, or how clients find the leader",
-        speed("failover"),
-        speed("failover-starved"),
-        record("failover-seeds", "-m campaigns.failover"),
-    ),
-    "sizing": Part("the store or snapshots", speed("store"), speed("sizing")),
-    "byzantine": Part("PBFT", speed("byzantine"), speed("catch-up")),
-    "locks": Part(
-        "locks: the comparison with other systems",
-        script("lock-peers"),
-        record("locks", "benchmarks/locks.py []"),
-        record("locks-blocking", "benchmarks/locks.py blocking []"),
-    ),
-    "shards": Part(
-        "sharded jobs or shared locks: the comparison with kazoo",
-        script("lock-peers"),
-        record("shards", "-m benchmarks.shards"),
-    ),
-    "lock-costs": Part(
-        "locks or a transport: the cost of each call",
-        script("lock-peers"),
-        record("lock-costs", "benchmarks/locks.py costs []"),
-        record("lock-calls", "benchmarks/locks.py calls []"),
-        FIGURES,
-    ),
-    "etcd-watch": Part("watches", script("peers"), speed("etcd-watch", ETCD)),
-    "jobs": Part(
-        "the fence, or how jobs are handed over",
-        record("ledger", "tests/campaigns/ledger.py [2]"),
-        record("website", "tests/campaigns/website.py [10]"),
-        record("hand-over", "-m support.frameworks.servers [5]"),
-    ),
-    "workers": Part(
-        "how workers schedule jobs",
-        peer("dbos", "dbos"),
-        record("workers", "-m benchmarks.workers []"),
-    ),
-    "groups": Part(
-        "the path of a message to a group", *REDIS, record("groups", "-m benchmarks.groups []")
-    ),
-    "embedded": Part(
-        "how an embedded replica starts",
-        peer("pysyncobj", "pysyncobj"),
-        record("embedded", "-m benchmarks.embedded []"),
-    ),
-    "objects": Part(
-        "the path of a call of a replicated object",
-        *REDIS,
-        peer("pysyncobj", "pysyncobj"),
-        record("objects", "-m benchmarks.objects []"),
-    ),
-    "lookups": Part(
-        "the path of a call or a read of a replicated object",
-        peer("zodb", "ZEO"),
-        record("objects-lookups", "-m benchmarks.same_job lookups []"),
-    ),
-    "network": Part(
-        "how many round trips a call or a read of a replicated object needs",
-        peer("zodb", "ZEO"),
-        record("objects-network", "-m benchmarks.same_job network []"),
-    ),
-    "searches": Part(
-        "how a replicated object iterates over its items",
-        peer("zodb", "ZEO"),
-        record("objects-searches", "-m benchmarks.same_job searches []"),
-    ),
-    "fixed-load": Part(
-        "how the copies of a replicated object receive or apply changes",
-        record("objects-fixed-load", "-m benchmarks.fixed_load []"),
-    ),
-    "methods": Part(
-        "how a replicated object decodes, caches or encodes its fields",
-        record("objects-methods", "-m benchmarks.methods []"),
+    "clusters-faults": Part(
+        "elections, or how clients find the leader. Needs root",
+        script("cluster-peers"),
+        record("clusters-faults", "-m benchmarks.clusters faults []", delay_us=ONE_MS),
     ),
     "slow-leader": Part(
         "when a leader hands over. Needs strace, and /dev/net/tun",
         script("cluster-peers"),
         record("slow-leader", "-m benchmarks.slow_leader"),
     ),
-    "clusters": Part(
-        "a cluster's timeouts, or the path of a call. Needs root",
-        script("cluster-peers"),
-        record("clusters-rates", "-m benchmarks.clusters rates []", delay_us=ONE_MS),
-        record("clusters-rates-loopback", "-m benchmarks.clusters rates []"),
-        record("clusters-faults", "-m benchmarks.clusters faults []", delay_us=ONE_MS),
-        record("clusters-faults-loopback", "-m benchmarks.clusters faults [] --tuned"),
+    "objects-lookups": Part(
+        "the path of a call or a read of a replicated object",
+        peer("zodb", "ZEO"),
+        record("objects-lookups", "-m benchmarks.same_job lookups []"),
     ),
-    "tasks": Part(
-        "how concurrent calls or reads of an object share requests. Needs root",
-        script("cluster-peers"),
-        record("clusters-tasks", "-m benchmarks.clusters tasks []", delay_us=ONE_MS),
+    "objects-network": Part(
+        "how many round trips a call or a read of a replicated object needs",
+        peer("zodb", "ZEO"),
+        record("objects-network", "-m benchmarks.same_job network []"),
     ),
-    "overload": Part(
-        "a client's backlog, or the order of handshakes. Needs root",
-        script("cluster-peers"),
-        record("overload-costs", "-m benchmarks.overload costs []"),
-        record("overload-crowd", "-m benchmarks.overload crowd []"),
-        record("overload-surge", "-m benchmarks.overload surge []"),
-        record("overload-simulated", "-m campaigns.seeded_surges"),
-        record("overload-healthy-1ms", "-m benchmarks.overload healthy", delay_us=ONE_MS),
-        record("overload-healthy-20ms", "-m benchmarks.overload healthy", delay_us=9950),
+    "objects-searches": Part(
+        "how a replicated object iterates over its items",
+        peer("zodb", "ZEO"),
+        record("objects-searches", "-m benchmarks.same_job searches []"),
     ),
+    "objects-methods": Part(
+        "how a replicated object decodes, caches or encodes its fields",
+        record("objects-methods", "-m benchmarks.methods []"),
+    ),
+    "objects-counters": Part(
+        "the path of a call on PostgreSQL: the comparison with Redis",
+        *REDIS,
+        record("objects-counters", "-m benchmarks.objects []"),
+    ),
+    "embedded": Part(
+        "how an embedded replica starts",
+        peer("pysyncobj", "pysyncobj"),
+        record("embedded", "-m benchmarks.embedded []"),
+    ),
+    "locks": Part(
+        "how a lock is lost or taken over",
+        script("lock-peers"),
+        record("locks", "benchmarks/locks.py []"),
+    ),
+    "locks-blocking": Part(
+        "how the blocking client learns that a lock is lost",
+        record("locks-blocking", "benchmarks/locks.py blocking []"),
+    ),
+    "lock-costs": Part(
+        "how a lock is acquired or released",
+        script("lock-peers"),
+        record("lock-costs", "benchmarks/locks.py costs []"),
+    ),
+    "idle-workers": Part(
+        "how a process loads or follows a store on PostgreSQL",
+        record("idle-workers", "benchmarks/locks.py idle []"),
+    ),
+    "workers": Part(
+        "how workers schedule jobs",
+        peer("dbos", "dbos"),
+        record("workers", "-m benchmarks.workers []"),
+    ),
+    "shards": Part(
+        "sharded jobs or shared locks: the comparison with kazoo",
+        script("lock-peers"),
+        record("shards", "-m benchmarks.shards"),
+    ),
+    "service": Part("the path of a read or a write", script("peers"), speed("service", ETCD)),
+    "security": Part("TLS or authentication", script("peers"), speed("security", ETCD)),
     "reads": Part(
         "how a Paxos cluster or its clients confirm reads. Needs root",
         record("reads", "-m benchmarks.reads []", delay_us=ONE_MS),
-        record("reads-loopback", "-m benchmarks.reads []"),
     ),
+    "sizing": Part("what a replica keeps for a client, a watch or a lock", speed("sizing")),
+    "store": Part("the store or snapshots", speed("store")),
+    "etcd-api": Part("etcd's API", script("peers"), speed("etcd-api", ETCD)),
+    "etcd-watch": Part("watches", script("peers"), speed("etcd-watch", ETCD)),
     "outbox": Part("the outbox", record("outbox", "-m benchmarks.outbox []")),
+    "commit": Part("two-phase commit", record("commit", "benchmarks/commit.py []")),
+    "overload-surge": Part(
+        "a client's backlog. Needs root",
+        script("cluster-peers"),
+        record("overload-surge", "-m benchmarks.overload surge []"),
+    ),
+    "overload-crowd": Part(
+        "how clients reconnect, or the order of handshakes",
+        record("overload-crowd", "-m benchmarks.overload crowd []"),
+    ),
+    "overload-costs": Part(
+        "how a leader handles a frame or a handshake",
+        record("overload-costs", "-m benchmarks.overload costs []"),
+    ),
     "growth": Part(
         "how a feature reads, lists or copies, or adding one. ARGS: scenarios",
         record("growth", "-m benchmarks.growth []"),
     ),
-    "commit": Part("two-phase commit", record("commit", "benchmarks/commit.py []")),
+    "byzantine": Part("PBFT", speed("byzantine")),
+    "catch-up": Part("the state transfer of PBFT", speed("catch-up")),
+    "ablation": Part(
+        "a search strategy. ARGS: seconds for each mutant",
+        record("ablation", "-m benchmarks.walks [10]"),
+    ),
+    "lecture": Part(
+        "a claim of the lecture, or a run that it shows. ARGS: claims",
+        Step("python scripts/record_lecture.py []"),
+    ),
 }
 
 TABLES = {"nightly": NIGHTLY, "bench": BENCHMARKS}

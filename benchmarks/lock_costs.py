@@ -12,7 +12,7 @@ import statistics
 import subprocess
 import sys
 import time
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
@@ -27,7 +27,6 @@ FREE_S = 0.12
 APART_S = 0.004
 """The pause between two holds, in which the processes fall asleep and their caches go cold."""
 ROUNDS = 21
-CALLS_PER_ROUND = 48
 CONTENDED_ROUNDS = 3
 CONTENDED_S = 0.8
 PROCESSES = (4, 16)
@@ -182,70 +181,6 @@ def of_held_locks(new_client: Callable[[], quorate.AsyncClient]) -> dict[str, fl
     with processes(1, lambda _: results.put(asyncio.new_event_loop().run_until_complete(hold()))):
         found: dict[str, float] = results.get(timeout=300)
     return found
-
-
-def of_calls(place: str) -> dict[str, Any]:
-    """The times of single calls through both clients, and where a blocking call
-    spends its time. All take turns, and ratios are taken within a round, because the speed of many
-    machines changes from minute to minute."""
-    results = FORK.Queue()
-    with processes(1, lambda _: results.put(_time_calls(place))):
-        return {"calls": results.get(timeout=300)}
-
-
-def _time_calls(place: str) -> dict[str, dict[str, float]]:
-    client, async_client = quorate.Client(place), quorate.AsyncClient(place)
-    value = bytes(VALUE_BYTES)
-
-    def lock() -> None:
-        with client.lock("calls"):
-            pass
-
-    async def async_lock() -> None:
-        async with async_client.lock("calls"):
-            pass
-
-    calls = {
-        "put": (lambda: client.put("a", value), lambda: async_client.put("a", value)),
-        "get": (lambda: client.get("a"), lambda: async_client.get("a")),
-        "lock": (lock, async_lock),
-    }
-    rounds = []
-    with asyncio.Runner() as runner:
-        for _ in range(ROUNDS):
-            times = {}
-            for name, (call, async_call) in calls.items():
-                async_ms = runner.run(_time_async_call(async_call))
-                own = times[name] = _time_call(call) | {"asyncio_ms": async_ms}
-                own["to_asyncio"] = own["blocking_ms"] / async_ms
-            for own in times.values():
-                own["in_puts"] = own["blocking_ms"] / times["put"]["blocking_ms"]
-            rounds.append(times)
-        client.close()
-    return {
-        name: {key: round(statistics.median(it[name][key] for it in rounds), 3) for key in own}
-        for name, own in rounds[0].items()
-    }
-
-
-def _time_call(call: Callable[[], object]) -> dict[str, float]:
-    """The time of one call, and the processor time of its thread and of all other threads."""
-    clocks = time.perf_counter, time.thread_time, time.process_time
-    before = [clock() for clock in clocks]
-    for _ in range(CALLS_PER_ROUND):
-        call()
-    took, thread, process = (
-        1000 * (clock() - began) / CALLS_PER_ROUND
-        for clock, began in zip(clocks, before, strict=True)
-    )
-    return {"blocking_ms": took, "caller_ms": thread, "background_ms": process - thread}
-
-
-async def _time_async_call(call: Callable[[], Awaitable[object]]) -> float:
-    began = time.perf_counter()
-    for _ in range(CALLS_PER_ROUND):
-        await call()
-    return 1000 * (time.perf_counter() - began) / CALLS_PER_ROUND
 
 
 def of_store(service: Service) -> dict[str, Any]:

@@ -7,8 +7,8 @@ Quorate runs under asyncio there. With the argument `blocking`, the same faults 
 client.
 
 With the argument `costs`, it measures instead what a lock costs through the blocking client, on
-each kind of store, beside the other locks that a Python program would use. With `calls`, it
-measures single calls and idle workers on Quorate's stores. See lock_costs.py for both.
+each kind of store, beside the other locks that a Python program would use. With `idle`, it
+measures idle workers and a new process on Quorate's stores. See lock_costs.py for both.
 
 Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [PART] [SYSTEM…]
 """
@@ -444,12 +444,12 @@ def async_client(place: str) -> Any:
     return AsyncClient(place, timeout=60)
 
 
-def calls(system: str) -> dict[str, Any]:
-    """What single calls, idle workers and a new process cost on one of Quorate's stores."""
+def idle(system: str) -> dict[str, Any]:
+    """What idle workers and a new process cost on one of Quorate's stores."""
     import lock_costs
 
     with service_of(system) as service:
-        row = lock_costs.of_calls(service.places[0]) | lock_costs.of_store(service)
+        row = lock_costs.of_store(service)
     return {"system": system, **row}
 
 
@@ -462,8 +462,8 @@ def main(words: list[str]) -> None:
         found = costs(words[1:] or list(BLOCKING))
     elif words[:1] == ["blocking"]:
         found = map(tried_blocking, words[1:] or (it for it in SYSTEMS if SYSTEMS[it] is quorate))
-    elif words[:1] == ["calls"]:
-        found = map(calls, words[1:] or (it for it in BLOCKING if it.startswith("quorate")))
+    elif words[:1] == ["idle"]:
+        found = map(idle, words[1:] or (it for it in BLOCKING if it.startswith("quorate")))
     rows, load = [], round(os.getloadavg()[0], 1)
     for row in found:
         rows.append(row)

@@ -3,7 +3,7 @@
 The figures are the CPU time and the memory of the calling process, on a folder. Each kind of field
 and of record is measured in a new process, which opens an object that another process has filled.
 
-To run it: `make bench PART=methods`. ARGS=--help lists the options.
+To run it: `make bench PART=objects-methods`. ARGS=--help lists the options.
 """
 
 import argparse
@@ -29,7 +29,7 @@ import psutil
 import quorate
 from benchmarks.machine import describe_machine
 
-SIZES = 500, 5000, 50_000
+SIZES = (50_000,)
 FIELDS = {"plain": dict, "list": list, "dict": dict, "MutableMapping": MutableMapping}
 SAMPLES_MIN, SAMPLES_MAX = 3, 1000
 TIMEOUT_S = 120

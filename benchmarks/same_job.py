@@ -5,7 +5,7 @@ the part `searches`, operations look at all records. The part `network` repeats 
 proxy that delays all data. Each process has one blocking caller. The run is aborted unless the
 points have grown by exactly the number of changes.
 
-To run a part: `make bench PART=lookups`. ARGS=--help lists the options.
+To run a part: `make bench PART=objects-lookups`. ARGS=--help lists the options.
 """
 
 from __future__ import annotations
@@ -193,7 +193,7 @@ def measure(
     system: System, part: Part, processes: int, rounds: int, network: DelayedNetwork | None
 ) -> Iterator[Row]:
     """Yield a row for each round trip and mix. Exits if the system has miscounted."""
-    load = Load(processes, 1, RECORDS, is_blocking=True)
+    load = Load(processes, RECORDS)
     reports: list[Report] = in_processes(system, load, partial(run_rounds, part, rounds, network))
     if reports[0].increase != sum(report.writes for report in reports):
         sys.exit(f"{system.name} has lost or doubled a change under {load}")

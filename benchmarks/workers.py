@@ -33,7 +33,9 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.messages import KeepAlive
 from support.servers.postgres import Postgres
 
-FLEETS = [(workers, jobs) for workers in (3, 30, 100) for jobs in (20, 1000)]
+FLEETS = 3, 30, 100
+JOBS = 1000
+PERIOD_S = 600
 WAVE = 3  # the workers that start at once, because all share this machine
 SETTLE_S = 4.0
 IDLE_S = 10.0  # three renewals of a lease
@@ -50,14 +52,10 @@ class Plan(NamedTuple):
     is_idle: bool
     log: Path
 
-    @property
-    def period_s(self) -> int:
-        return 10 if self.jobs <= 20 else 600
-
     def cron(self, job: int) -> str:
         """An expression with seconds, which spreads the jobs over the period."""
-        minute, second = divmod(job * self.period_s // self.jobs, 60)
-        return f"{second}/10 * * * * *" if self.period_s == 10 else f"{second} {minute}/10 * * * *"
+        minute, second = divmod(job * PERIOD_S // self.jobs, 60)
+        return f"{second} {minute}/10 * * * *"
 
     def note(self, what: str, value: float = 0.0) -> None:
         with self.log.open("a") as file:
@@ -77,9 +75,9 @@ def quorate_worker(plan: Plan) -> None:
 
     async def serve() -> None:
         client = quorate.AsyncClient(plan.store, timeout=60)
-        period_s = 10**9 if plan.is_idle else plan.period_s
+        period_s = 10**9 if plan.is_idle else PERIOD_S
         for number in range(plan.jobs):
-            client.every(period_s, name=f"job-{number}", jitter=plan.period_s)(job)
+            client.every(period_s, name=f"job-{number}", jitter=PERIOD_S)(job)
         for number in range(plan.jobs // 10 * plan.is_idle):
             client.singleton(f"singleton-{number}")(singleton)
         began = time.monotonic()
@@ -247,7 +245,7 @@ def measure(kind: str, workers: int, jobs: int) -> dict[str, Any]:
 def main() -> None:
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1)  # so that a folder's server is a descendant
     kinds = sys.argv[1:] or ["folder", "PostgreSQL", "cluster", "DBOS"]
-    rows = [measure(kind, workers, jobs) for kind in kinds for workers, jobs in FLEETS]
+    rows = [measure(kind, workers, JOBS) for kind in kinds for workers in FLEETS]
     print(json.dumps({"machine": describe_machine(), "rows": rows}, indent=1))
 
 

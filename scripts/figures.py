@@ -6,7 +6,6 @@ The pictures are committed, so that the README shows them anywhere. The screensh
 
 from __future__ import annotations
 
-import io
 import os
 import re
 import select
@@ -18,20 +17,12 @@ from html import escape
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import matplotlib.pyplot as plt
-from matplotlib.axes import Axes
-
 from docsite import DOCS, ROOT
 from docsite.diagrams import FONT, sequence, standalone
-from docsite.results import load_result
 from quorate.kernel import Header
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
-
-BLUE = "#4f6bed"
-GREY = "#7d8590"
-"""Readable on white and on black."""
 
 
 class Line(NamedTuple):
@@ -125,63 +116,8 @@ def counterexample() -> str:
     return standalone(sequence(explained_diagram(trace), column=126, lost=False))
 
 
-def benchmark() -> str:
-    """Throughput beside etcd, and the time that a lock takes beside other lock services."""
-    style = dict.fromkeys(("text.color", "axes.labelcolor", "xtick.color", "ytick.color"), GREY)
-    with plt.rc_context({**style, "axes.edgecolor": GREY, "font.size": 9, "svg.hashsalt": "0"}):
-        picture, (writes, reads, locks) = plt.subplots(1, 3, figsize=(9.6, 2.6), layout="tight")
-        _plot_throughput(writes, "put", "Durable writes per second")
-        _plot_throughput(reads, "get", "Linearizable reads per second")
-        _plot_lock_latency(locks)
-        for axes in picture.axes:
-            axes.spines[["top", "right", "bottom"]].set_visible(False)
-            axes.set_xticks([])
-            axes.tick_params(length=0)
-            axes.invert_yaxis()
-            axes.margins(x=0.4)
-        writes.legend(frameon=False, loc="upper right")
-        svg = io.StringIO()
-        picture.savefig(svg, format="svg", transparent=True, metadata={"Date": None})
-    return svg.getvalue()
-
-
-def _plot_throughput(axes: Axes, operation: str, title: str) -> None:
-    """Each caller has its own connection, which is the case that favours Quorate least."""
-    for label, colour, shift in (("Quorate", BLUE, -0.2), ("etcd", GREY, 0.2)):
-        rates = {
-            row["clients"]: row["per_second"]
-            for row in load_result("service")["rows"]
-            if (row["system"], row["operation"]) == (label.lower(), operation)
-            and row["connections"] == row["clients"]
-        }
-        positions = [number + shift for number in range(len(rates))]
-        bars = axes.barh(positions, list(rates.values()), 0.38, color=colour, label=label)
-        axes.bar_label(bars, fmt="{:,.0f}", padding=3, fontsize=8)
-    axes.set_yticks(range(len(rates)), [f"{n} callers" if n > 1 else "1 caller" for n in rates])
-    axes.set_title(f"{title}\n(more is better)", fontsize=10)
-
-
-def _plot_lock_latency(axes: Axes) -> None:
-    names = {
-        "filelock": "filelock",
-        "redis_py": "Redis",
-        "postgresql": "advisory lock",
-        "lock_table": "lock table",
-        "quorate_folder": "Quorate, folder",
-        "quorate_postgres": "Quorate, PostgreSQL",
-        "quorate": "Quorate, cluster",
-    }
-    rows = load_result("lock-costs")["rows"]
-    medians = {row["system"]: row["free_ms"] for row in rows if row["system"] in names}
-    colours = [BLUE if system.startswith("quorate") else GREY for system in names]
-    bars = axes.barh(list(names.values()), [medians[each] for each in names], 0.65, color=colours)
-    axes.bar_label(bars, fmt="{:.2f} ms", padding=3, fontsize=8)
-    axes.set_title("Acquire and release a lock\n(less is better)", fontsize=10)
-
-
 PICTURES: dict[str, Callable[[], str]] = {
     "tickets": tickets,
-    "benchmark": benchmark,
     "counterexample": counterexample,
 }
 

@@ -9,11 +9,9 @@ from typing import Any
 import jinja2
 
 from docsite import ROOT, object_jobs
-from docsite.cluster_jobs import UPDATE
-from docsite.markup import span, table
-from docsite.measurements import clusters
-from docsite.object_jobs import Result
-from docsite.results import grouped, load_result
+from docsite.cluster_jobs import UPDATE, round_trip
+from docsite.markup import bold_if, span, table
+from docsite.results import Row, grouped, load_result
 
 README = ROOT / "README.md"
 PASSAGE = re.compile(
@@ -59,17 +57,17 @@ def update() -> None:
 
 
 def _speed() -> dict[str, Any]:
-    comparison = clusters()
-    lookups = object_jobs.comparison(load_result("objects-lookups"))
-    changes_per_s = [rates for mix, rates in lookups["best_rates"].items() if "change" in mix]
+    tasks, rates, faults = (load_result(f"clusters-{it}") for it in ("tasks", "rates", "faults"))
+    lookups = object_jobs.rates_of(load_result("objects-lookups")["rows"])
+    changes_per_s = [row for load, row in lookups.items() if "change" in load]
     return {
-        "round_trip": comparison.round_trip,
-        "table": _table(load_result("clusters-tasks"), comparison.rates, comparison.faults),
+        "round_trip": round_trip(rates),
+        "table": _table(tasks, rates, faults),
         "sqlite_ratio": span(row["SQLite"] / row["Quorate on a folder"] for row in changes_per_s),
     }
 
 
-def _table(tasks: Result, rates: Result, faults: Result) -> str:
+def _table(tasks: Row, rates: Row, faults: Row) -> str:
     """Tabulate the medians of the rates and of the pauses. The best one of each row is bold."""
     per_s = grouped([*tasks["rows"], *rates["rows"]], "load", "system")
     pauses_s = grouped(faults["rows"], "fault", "system")
@@ -77,13 +75,9 @@ def _table(tasks: Result, rates: Result, faults: Result) -> str:
     for title, load in LOADS.items():
         names = SYSTEMS if (load, SYSTEMS[-1]) in per_s else (*SYSTEMS[:-1], UPDATE)
         medians = [median(row["per_s"] for row in per_s[load, name]) for name in names]
-        rows.append([title, *(_cell(f"{it:,.0f}", it == max(medians)) for it in medians)])
+        rows.append([title, *(bold_if(f"{it:,.0f}", it == max(medians)) for it in medians)])
     for title, fault in FAULTS.items():
         medians = [median(row["pause_s"] for row in pauses_s[fault, name]) for name in TUNED]
-        cells = (_cell(f"{it:.2f}", it == min(medians)) for it in medians)
+        cells = (bold_if(f"{it:.2f}", it == min(medians)) for it in medians)
         rows.append([title, *cells, "no failover"])
     return table(("", *SYSTEMS), rows)
-
-
-def _cell(text: str, is_best: bool) -> str:
-    return f"**{text}**" if is_best else text

@@ -24,7 +24,6 @@ def generated_files() -> dict[str, str]:
         **api.pages(),
         **reference.pages(),
         **measurements.pages(),
-        **measurements.charts(),
         **lecture.pages(),
     }
 

@@ -5,8 +5,7 @@ part `tasks` does so with many asyncio tasks. The part `faults` kills or freezes
 three processes write. The run is aborted if a system loses a change, or applies one twice although
 no call has failed. Under scripts/with-delay, every link has the delay of a network.
 
-To run `rates` and `faults`, with and without that delay: `make bench PART=clusters`. To run `tasks`
-with the delay: `make bench PART=tasks`. ARGS=--help lists the options.
+To run all parts: `make bench PART=clusters`. ARGS=--help lists the options.
 """
 
 from __future__ import annotations
@@ -116,7 +115,7 @@ def run_callers(setup: Setup, addresses: list[str], work: Callable[..., Any]) ->
     def connect(place: Place) -> AbstractContextManager[Scoreboard]:
         return setup.connect(place._replace(address=addresses[place.index]))
 
-    load = Load(len(addresses), 1, items=0, is_blocking=True)
+    load = Load(len(addresses), items=0)
     return in_processes(System(setup.name, "", connect, ""), load, work)
 
 
@@ -269,7 +268,7 @@ def overlapping_trials(setup: Setup, fault: str, count: int) -> list[Row]:
     # others. `in_processes` lets no trial begin before all clusters are up, and stops none of the
     # clusters before all trials have ended.
     system = System(setup.name, "", lambda _: filled_cluster(setup, len(REPLICAS)), "")
-    return in_processes(system, Load(count, 1, items=0, is_blocking=True), work)
+    return in_processes(system, Load(count, items=0), work)
 
 
 def measure_faults(setups: list[Setup], rounds: int, overlap: int) -> Iterator[Row]:
@@ -289,15 +288,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=SETUPS)
     parser.add_argument("--system", default="", help="only systems whose names begin with this")
-    parser.add_argument("--tuned", action="store_true", help="only systems with short timeouts")
     parser.add_argument("--rounds", type=int, help="rounds for each figure")
     parser.add_argument("--overlap", type=int, default=10, help="the most slow trials at once")
     parser.add_argument("--seconds", type=float, default=1.0, help="the duration of each mix")
     options, began_at = parser.parse_args(), time.monotonic()
     rounds = options.rounds or ROUNDS[options.part]
     setups = [setup for setup in SETUPS[options.part] if setup.name.startswith(options.system)]
-    if options.tuned:
-        setups = [setup for setup in setups if not setup.slow_faults]
     output = describe_run(
         "grpcio", "kazoo", "nats-py", "asyncpg" if options.part == "tasks" else "Django"
     )

@@ -3,8 +3,7 @@
 The part `costs` measures the leader's CPU time for a handshake, a frame and a command. In the part
 `crowd`, the leader of many lock holders is killed, frozen or stopped. In the part `surge`, clients
 offer a multiple of the capacity of Quorate or etcd; that part limits the replicas' CPU time, and
-needs root. The part `healthy` shows what the window of a client costs without an overload. To run
-all parts: `make bench PART=overload`.
+needs root. To run all parts: `make bench PART=overload`.
 """
 
 from __future__ import annotations
@@ -30,12 +29,11 @@ import psutil
 
 from benchmarks.clusters import servers
 from benchmarks.clusters.servers import Cluster, retry
-from benchmarks.delay_proxy import loopback_round_trip_ms
 from benchmarks.machine import describe_machine
 from benchmarks.overload import callers
 from benchmarks.overload.callers import Connect, Worker, workers
 
-ROUNDS = {"costs": 2, "crowd": 3, "surge": 2, "healthy": 9}
+ROUNDS = {"costs": 2, "crowd": 3, "surge": 2}
 PROCESSES = 2
 CLIENTS = 24
 SETTLED_S = 15
@@ -69,13 +67,6 @@ SURGE_S = 10
 SETTLING_S = 4
 """The part of a surge that does not count towards its useful rate. The queues are still filling."""
 AFTER_S = 10
-HEALTHY_LOADS: dict[str, tuple[Any, ...]] = {
-    "writes per s of 1 task": (Worker.saturate, 1, 1),
-    "writes per s of 256 tasks": (Worker.saturate, 256, 1),
-    "reads per s of 1 task": (Worker.saturate, 1, 1, True),
-    "reads per s of 256 tasks": (Worker.saturate, 256, 1, True),
-    "median ms of 500 random writes per s": (Worker.time_random_writes, 500, 1),
-}
 
 Row = dict[str, Any]
 
@@ -242,17 +233,6 @@ def measure_surges(rounds: int, systems: list[System], multiples: list[float]) -
             yield run_surge(system, capacities[system], multiple)
 
 
-def measure_healthy(rounds: int) -> Iterator[Row]:
-    """Yield the figures of one client with and without its window, in alternating rounds."""
-    with with_clients(QUORATE, 1) as (_, ask):
-        ask(Worker.saturate, 16, 1, True)  # lets the client connect to the followers
-        for load, turn in product(HEALTHY_LOADS, range(2 * rounds)):
-            has_window = turn % 4 in (0, 3)  # each setting comes first in every other round
-            ask(Worker.set_window, has_window)
-            (value,) = ask(*HEALTHY_LOADS[load])
-            yield {"load": load, "window": has_window, "value": value}
-
-
 def main() -> None:
     """Print the rows of one part as JSON."""
     parser = argparse.ArgumentParser(description=__doc__)
@@ -265,9 +245,6 @@ def main() -> None:
     output: Row = {"machine": describe_machine(), "rounds": options.rounds, "rows": []}
     if options.part == "costs":
         rows = (row for curve in CURVES for row in measure_costs(options.rounds, curve))
-    elif options.part == "healthy":
-        output["round_trip_ms"] = round(loopback_round_trip_ms(), 1)
-        rows = measure_healthy(options.rounds)
     elif options.part == "crowd":
         rows = measure_crowd(options.rounds)
     else:

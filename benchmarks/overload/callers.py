@@ -9,20 +9,16 @@ import logging
 import multiprocessing
 import os
 import random
-import sys
 import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from multiprocessing.connection import Connection
-from statistics import median
 from typing import Any, NamedTuple
-from unittest import mock
 
 import quorate
 from benchmarks import clusters  # noqa: F401 (it makes the clients of peers importable)
 from quorate.store.api import messages
 from quorate.store.config.connection_string import ConnectionString
-from quorate.store.transports.backlog import Window
 from quorate.store.transports.native import tls_verification
 from quorate.store.transports.native.admin import send_request
 
@@ -36,10 +32,9 @@ VALUE = b"x" * 100
 
 
 class Caller(NamedTuple):
-    """A client's write and read, which take a timeout, and whether it still holds its lock."""
+    """A client's write, which takes a timeout, and whether it still holds its lock."""
 
     put: Callable[[float], Awaitable[object]]
-    get: Callable[[float], Awaitable[object]]
     is_held: Callable[[], bool]
 
 
@@ -54,7 +49,6 @@ async def quorate_caller(address: str, name: str) -> Caller:
     await lock.acquire()
     return Caller(
         lambda timeout_s: client.put("k", VALUE, timeout=timeout_s),
-        lambda timeout_s: client.get("k", timeout=timeout_s),
         lambda: lock.held,
     )
 
@@ -83,7 +77,6 @@ async def grpc_caller(address: str, _name: str) -> Caller:
     request = rpc.PutRequest(key=b"k", value=VALUE)
     return Caller(
         lambda timeout_s: keys.Put(request, timeout=timeout_s),
-        lambda timeout_s: keys.Range(rpc.RangeRequest(key=b"k"), timeout=timeout_s),
         lambda: not renewal.done() and time.monotonic() < held_until,
     )
 
@@ -96,7 +89,6 @@ class Worker:
         self._tasks: set[asyncio.Task[None]] = set()
         self._counts = Counter[str]()
         self._rate = 0.0
-        self._patches = contextlib.ExitStack()
 
     async def join(self, connect: Connect, address: str, count: int) -> None:
         """Connect clients, one after another."""
@@ -112,42 +104,19 @@ class Worker:
             await asyncio.gather(*logins)
         return LOGIN_ROUNDS * len(self._callers)
 
-    async def saturate(self, tasks: int, seconds: float, reads: bool = False) -> int:
-        """Let each client keep this many calls in flight. Returns how many succeeded in time."""
+    async def saturate(self, tasks: int, seconds: float) -> int:
+        """Let each client keep this many writes in flight. Returns how many succeeded in time."""
 
         async def repeat(caller: Caller) -> int:
-            call, count = caller.get if reads else caller.put, 0
+            count = 0
             while True:
-                await call(SETUP_TIMEOUT_S)
+                await caller.put(SETUP_TIMEOUT_S)
                 if time.monotonic() > ends_at:
                     return count
                 count += 1
 
         ends_at = time.monotonic() + seconds
         return sum(await asyncio.gather(*map(repeat, self._callers * tasks)))
-
-    async def time_random_writes(self, rate: float, seconds: float) -> float:
-        """Start writes at random times, and return their median duration in milliseconds."""
-
-        async def write() -> float:
-            began_at = time.monotonic()
-            await self._callers[0].put(SETUP_TIMEOUT_S)
-            return time.monotonic() - began_at
-
-        writes, due = [], time.monotonic()
-        for _ in range(int(rate * seconds)):
-            due += random.expovariate(rate)
-            await asyncio.sleep(due - time.monotonic())
-            writes.append(asyncio.create_task(write()))
-        return round(1000 * median(await asyncio.gather(*writes)), 2)
-
-    async def set_window(self, is_used: bool) -> None:
-        """Turn the clients' window on or off."""
-        self._patches.close()
-        if not is_used:
-            unlimited = dict.fromkeys(("on_sent", "on_response", "on_end"), lambda *_: None)
-            unlimited |= {"room": sys.maxsize, "room_in_frame": lambda *_: sys.maxsize}
-            self._patches.enter_context(mock.patch.multiple(Window, **unlimited))
 
     async def offer(self, rate: float) -> dict[str, float]:
         """Change the requests per second, and return what has happened since the last call."""

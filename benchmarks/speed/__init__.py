@@ -1,1 +1,1 @@
-"""How fast are the service, the simulator and the model checker, compared with their peers?"""
+"""The speed of the service with plain keys, and the resources that a replica needs."""

@@ -7,12 +7,9 @@ import click
 from benchmarks.speed import (
     byzantine_replicas,
     catch_up,
-    checker,
     etcd_api,
-    failover,
     security,
     service,
-    simulator,
     sizing,
     store,
 )
@@ -22,14 +19,10 @@ from quorate.errors import QuorateError
 COMMANDS = {
     "byzantine": byzantine_replicas.byzantine_command,
     "catch-up": catch_up.catch_up_command,
-    "check": checker.check_command,
     "etcd-api": etcd_api.etcd_api_command,
     "etcd-watch": etcd_api.etcd_watch_command,
-    "failover": failover.failover_command,
-    "failover-starved": failover.starved_command,
     "security": security.security_command,
     "service": service.service_command,
-    "simulate": simulator.simulate_command,
     "sizing": sizing.sizing_command,
     "store": store.store_command,
 }

@@ -32,7 +32,7 @@ from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.errors import UsageError
 from quorate.runtime.event_loop import run
 
-CALLERS = [1, 4, 16, 64, 256]
+CALLERS = [1, 16, 256]
 START_S = 30.0
 
 

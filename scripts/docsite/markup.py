@@ -64,6 +64,11 @@ def span(values: Iterable[float], format: str = ",.0f") -> str:
     return " to ".join(dict.fromkeys(f"{ordered[index]:{format}}" for index in (0, -1)))
 
 
+def bold_if(text: str, is_bold: bool) -> str:
+    """Emphasize a text, such as the best figure of a row."""
+    return f"**{text}**" if is_bold else text
+
+
 def block(text: str, language: str = "text") -> str:
     """A block of code or preformatted text."""
     return f"```{language}\n{text.rstrip()}\n```\n"

@@ -1,79 +1,59 @@
-"""Each recorded result names the commit of its run, and its page prints that commit."""
+"""Only a complete run replaces a recorded result, and each result is on a page."""
 
 from __future__ import annotations
 
 import json
-import subprocess
+import sys
+from datetime import date
 from pathlib import Path
 
 import pytest
 
-from benchmarks.recording import RESULTS, Recording, Source
-from docsite import DOCS, ROOT
-from support.prerequisites import program
+from benchmarks import recording
+from support.meta.source import ROOT
 
-
-def commit(checkout: Path) -> str:
-    """Commit all files, and return the short hash."""
-    git = program("git"), "-C", str(checkout), "-c", "user.name=A", "-c", "user.email=a@example.org"
-    for arguments in (["init", "-q"], ["add", "."], ["commit", "-qnm", "A", "--no-gpg-sign"]):
-        subprocess.run([*git, *arguments], check=True)
-    return subprocess.check_output([*git, "rev-parse", "--short=8", "HEAD"], text=True).strip()
-
-
-def saved(recording: Recording) -> tuple[str, str]:
-    """Save a result, and return the commit and the kind of source that its file names."""
-    recording.save({"rows": []})
-    origin = json.loads(recording.path.read_text())["origin"]
-    return origin["commit"], origin["source"]
+OLD = '{"per_s": 1}'
+PRINT = """print('{"per_s": 2}')"""
 
 
 @pytest.fixture
-def checkout(tmp_path: Path) -> Path:
-    (tmp_path / RESULTS).mkdir(parents=True)
-    (tmp_path / "code.py").write_text("first")
-    return tmp_path
+def result(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """An earlier result of the benchmark `speed`, in an otherwise empty checkout."""
+    monkeypatch.setattr(recording, "ROOT", tmp_path)
+    path = tmp_path / "benchmarks/results/speed.json"
+    path.parent.mkdir(parents=True)
+    path.write_text(OLD)
+    return path
 
 
-@pytest.mark.external
-def test_other_results_and_rendered_pages_do_not_count_as_changes(checkout: Path) -> None:
-    """Several benchmarks run in a row, and `make bench` renders the README after each of them."""
-    head = commit(checkout)
-    saved(Recording("first", checkout))
-    (checkout / "README.md").write_text("new figures")
-    assert saved(Recording("second", checkout)) == (head, Source.EXACT)
+def record(program: str, *options: str) -> None:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(sys, "argv", ["recording", *options, "speed", sys.executable, "-c", program])
+        recording.main()
 
 
-@pytest.mark.external
-@pytest.mark.parametrize("name", ["code.py", "untracked.py"])
-def test_a_run_with_uncommitted_source_is_marked_as_modified(checkout: Path, name: str) -> None:
-    """The edit counts although it is undone before the result is saved."""
-    head = commit(checkout)
-    (checkout / name).write_text("edited")
-    recording = Recording("result", checkout)
-    (checkout / name).unlink()
-    (checkout / "code.py").write_text("first")
-    assert saved(recording) == (head, Source.MODIFIED)
+def test_a_run_replaces_the_result_and_adds_its_date(result: Path) -> None:
+    record(PRINT)
+    found = json.loads(result.read_text())
+    assert date.fromisoformat(found.pop("date"))
+    assert found == {"per_s": 2}
 
 
-@pytest.mark.external
-def test_a_result_that_spans_two_commits_is_marked_as_modified(checkout: Path) -> None:
-    """The source changes during one run, and before another run that extends an earlier result."""
-    head = commit(checkout)
-    running = Recording("running", checkout)
-    saved(Recording("extended", checkout))
-    (checkout / "code.py").write_text("second")
-    commit(checkout)
-    extending = Recording("extended", checkout)
-    assert extending.resume() == {"rows": []}
-    assert saved(running) == saved(extending) == (head, Source.MODIFIED)
+def test_a_trial_keeps_the_result(result: Path, tmp_path: Path) -> None:
+    record(PRINT, "--trial")
+    assert result.read_text() == OLD
+    assert json.loads((tmp_path / "build/speed.json").read_text()) == {"per_s": 2}
 
 
-def test_each_result_names_its_commit_and_the_pages_print_it() -> None:
-    """Four results have no page of measurements, because only other pages quote them."""
-    pages = "".join(path.read_text("utf-8") for path in (DOCS / "measurements").glob("*.md"))
-    unprinted = set()
-    for path in (ROOT / RESULTS).glob("*.json"):
-        if f"/{path.name}) | `{json.loads(path.read_bytes())['origin']['commit']}`" not in pages:
-            unprinted.add(path.stem)
-    assert unprinted == {"check", "simulate", "slow-leader", "viewer"}, "run `make pages`"
+def test_a_run_that_fails_keeps_the_result(result: Path) -> None:
+    """The benchmark has printed its figures, but one of its checks fails afterwards."""
+    with pytest.raises(SystemExit, match="3"):
+        record(f"{PRINT}; raise SystemExit(3)")
+    assert result.read_text() == OLD
+
+
+def test_a_page_names_the_command_of_each_result() -> None:
+    """A result that no page shows should be deleted, together with its benchmark."""
+    pages = "".join(path.read_text("utf-8") for path in ROOT.glob("docs/measurements/*.md"))
+    for name in (path.stem for path in ROOT.glob("benchmarks/results/*.json")):
+        assert f"PART={name}`" in pages or f"benchmarks/{name}.py`" in pages, name

@@ -1,22 +1,12 @@
-"""The programs of the guide to frameworks under real servers, and the hand-over between two.
-
-To measure the hand-over: `PYTHONPATH=.:tests python -m support.frameworks.servers TIMES`.
-"""
+"""The programs of the guide to frameworks under real servers, and the hand-over between two."""
 
 from __future__ import annotations
 
-import json
-import os
-import random
 import shutil
-import statistics
-import sys
-import tempfile
 import time
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from benchmarks.machine import describe_machine
 from support.frameworks import probe
 from support.frameworks.processes import Project
 from support.meta.source import BLOCK, ROOT
@@ -105,26 +95,3 @@ class Deployment:
             return next((event for event in starts if event.server == server.pid), None)
 
         return wait_until(find)
-
-
-def measure(name: str, times: int) -> dict[str, Any]:
-    """Replace a server this many times."""
-    found = []
-    with tempfile.TemporaryDirectory() as folder, Project(Path(folder)) as project:
-        deployment = Deployment(project, SERVERS[name])
-        for _ in range(times):
-            successor = deployment.add_server()
-            time.sleep(random.uniform(0, 2))  # some servers look for signals at fixed intervals
-            found.append(deployment.hand_over(successor))
-    row: dict[str, Any] = {"server": name}
-    for field, values in zip(HandOver._fields, zip(*found, strict=True), strict=True):
-        row[field] = {"median": round(statistics.median(values), 3), "max": round(max(values), 3)}
-    return row
-
-
-if __name__ == "__main__":
-    times = int(sys.argv[1])
-    rows = [measure(name, times) for name in SERVERS]
-    conditions = {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
-    result = {**conditions, "ttl_s": probe.LONG_TTL_S, "times": times, "rows": rows}
-    print(json.dumps(result, indent=1))

@@ -6,7 +6,6 @@ Each function below follows the text of its paper and counts messages, without u
 from __future__ import annotations
 
 import inspect
-import json
 from collections.abc import Iterator
 from functools import cache
 
@@ -15,7 +14,6 @@ import pytest
 from quorate.kernel.cost import Cost, formulas, sentence
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.studies.cost import SIZES, CostFigure, cost_rows, expected, size_rows
-from support.meta.source import ROOT
 
 At = tuple[int, int]
 """A moment in a run: the number of message delays and write delays since the start."""
@@ -338,16 +336,6 @@ def test_paxos_costs_what_the_paper_counts(acceptors: int, learners: int) -> Non
 @pytest.mark.parametrize("replicas", [1, 2, 3, 5, 7])
 def test_a_leader_of_multi_paxos_decides_a_value_in_one_round_trip(replicas: int) -> None:
     assert figures("multi_paxos", nodes=replicas) == multi_paxos(replicas)
-
-
-@pytest.mark.slow
-def test_the_results_file_is_up_to_date() -> None:
-    kept = json.loads((ROOT / "benchmarks" / "results" / "cost.json").read_text())["rows"]
-    mine = [row for row in kept if row["protocol"] in COMMIT]
-    names = ("protocol", "participants", "faults", "colocated", "quantity", "measured", "formula")
-    assert sorted(tuple(row[name] for name in names) for row in mine) == sorted(
-        tuple(getattr(row, name) for name in names) for row in rows()
-    )
 
 
 every_protocol = pytest.mark.parametrize("protocol", all_protocols(), ids=lambda p: p.name)

@@ -1,34 +1,25 @@
-"""The cost of uniform delivery: the recorded figures, and what they show."""
+"""The cost of uniform delivery: what the study shows."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-import msgspec
 import pytest
 
-from quorate.cli.workbench.bench_uniformity import UniformityFigures, draw
-from quorate.workbench.studies import uniformity_cost
-from support.meta.source import ROOT
+from quorate.cli.workbench.bench_uniformity import draw
+from quorate.workbench.studies.uniformity_cost import DeliveryCost, compare
 
-ON_RECORD = msgspec.json.decode(
-    (ROOT / "benchmarks" / "results" / "uniformity.json").read_bytes(), type=UniformityFigures
-)
+pytestmark = pytest.mark.slow
 
 
-@pytest.mark.nightly
-@pytest.mark.slow
-def test_the_recorded_figures_are_up_to_date(monkeypatch: pytest.MonkeyPatch) -> None:
-    """This checks a part of the file, which `make bench PART=studies` writes."""
-    some = [each for each in uniformity_cost.FLAVOURS if each.protocol in ("multi_paxos", "paxos")]
-    some.append(uniformity_cost.FLAVOURS[0])
-    monkeypatch.setattr(uniformity_cost, "FLAVOURS", some)
-    named = [row for row in ON_RECORD.rows if row.flavour in {each.name for each in some}]
-    assert list(uniformity_cost.compare(ON_RECORD.seeds)) == [*named[2:], named[0]]
+@pytest.fixture(scope="module")
+def measured() -> list[DeliveryCost]:
+    """One seed for each flavour. Uniformity adds a message delay to each of its deliveries."""
+    return list(compare(1))
 
 
-def test_uniformity_costs_every_abcast_messages_and_time() -> None:
-    rows = {(row.protocol, row.uniform): row for row in ON_RECORD.rows}
+def test_uniformity_costs_every_abcast_messages_and_time(measured: list[DeliveryCost]) -> None:
+    rows = {(row.protocol, row.uniform): row for row in measured}
     assert all(a == b for row in rows.values() for a, b in row.costs.values())
     for protocol in ("abcast_by_token", "abcast_by_sequencer", "abcast_by_timestamps"):
         cheap, dear = rows[protocol, False], rows[protocol, True]
@@ -38,8 +29,7 @@ def test_uniformity_costs_every_abcast_messages_and_time() -> None:
         assert cheap.per_second > dear.per_second
 
 
-@pytest.mark.slow
-def test_the_picture_names_every_flavour(tmp_path: Path) -> None:
-    draw(ON_RECORD.rows, tmp_path / "uniformity.svg")
+def test_the_picture_names_every_flavour(measured: list[DeliveryCost], tmp_path: Path) -> None:
+    draw(measured, tmp_path / "uniformity.svg")
     text = (tmp_path / "uniformity.svg").read_text()
-    assert all(row.flavour in text for row in ON_RECORD.rows)
+    assert all(row.flavour in text for row in measured)

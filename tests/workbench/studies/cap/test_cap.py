@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import functools
-
-import msgspec
 import pytest
 
-from quorate.cli.workbench.lecture_cap import CapFigures, measure
+from quorate.cli.workbench.lecture_cap import RUNS, measure
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.register import Conflict
 from quorate.runtime import run
@@ -26,7 +23,6 @@ from quorate.workbench.studies.cap.experiment import (
 )
 from quorate.workbench.studies.cap.live import run_all
 from quorate.workbench.studies.cap.stores import STORES
-from support.meta.source import ROOT
 
 READ, WRITE, DONE = Called("read", None, "x"), Called("write", "new", "x"), Returned(None)
 
@@ -56,21 +52,12 @@ def test_a_client_that_reads_after_its_write_was_lost_sees_a_violation() -> None
     assert guarantees(wrote + lost + reads).lost == 1
 
 
-@functools.cache
-def recorded() -> CapFigures:
-    path = ROOT / "benchmarks" / "results" / "cap.json"
-    return msgspec.json.decode(path.read_bytes(), type=CapFigures)
-
-
-def test_the_recorded_figures_agree_with_the_lecture() -> None:
-    assert [row.is_as_expected(recorded().runs) for row in recorded().rows] == [True] * len(STORES)
-
-
 @pytest.mark.nightly
 @pytest.mark.slow
-def test_the_recorded_figures_are_up_to_date() -> None:
-    """The study runs again with the recorded plan. `make bench PART=studies` updates the file."""
-    assert measure(recorded().runs, recorded().plan) == recorded()
+def test_the_simulated_stores_agree_with_the_lecture() -> None:
+    """Each store keeps or breaks the guarantees that the lecture predicts, in the study's runs."""
+    rows = measure(RUNS, Plan()).rows
+    assert [row.is_as_expected(RUNS) for row in rows] == [True] * len(STORES)
 
 
 LIVE = Plan(calls=24, cut=4, mend=14, reads=9, pace_ms=200)

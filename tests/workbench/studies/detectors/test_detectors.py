@@ -1,11 +1,10 @@
-"""Failure detectors measured and classified: known answers, and the recorded figures."""
+"""Failure detectors measured and classified, on inputs with known answers."""
 
 from __future__ import annotations
 
-import msgspec
 import pytest
 
-from quorate.cli.workbench.bench_detectors import DetectorFigures
+from quorate.cli.workbench.bench_detectors import measure
 from quorate.kernel import GlobalState
 from quorate.properties.detection import (
     Began,
@@ -32,13 +31,7 @@ from quorate.workbench.studies.detectors.quality import (
     DETECTORS,
     Suspicion,
     first_ask,
-    grade,
     suspicions,
-)
-from support.meta.source import ROOT
-
-ON_RECORD = msgspec.json.decode(
-    (ROOT / "benchmarks" / "results" / "detectors.json").read_bytes(), type=DetectorFigures
 )
 
 
@@ -60,40 +53,29 @@ def test_a_suspicion_lasts_until_the_node_is_trusted_again_or_to_the_end() -> No
 
 @pytest.mark.nightly
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["heartbeat", "swim"])
-def test_the_recorded_figures_are_up_to_date(protocol: str) -> None:
-    """This checks a part of the file, which `make bench PART=studies` writes."""
-    detector = next(each for each in DETECTORS if each.protocol == protocol)
-    rows = list(grade(detector, "loss 10 %", ON_RECORD.seeds))
-    named = [r for r in ON_RECORD.rows if (r.detector, r.faults) == (detector.name, "loss 10 %")]
-    assert rows == named
-
-
-@pytest.mark.slow
-def test_the_recorded_time_until_a_failed_node_is_probed_is_up_to_date() -> None:
-    row = first_ask(4)
-    assert row in ON_RECORD.rows
-
-
-def test_every_detector_is_recorded_and_within_its_limits() -> None:
-    limited = [row for row in ON_RECORD.rows if row.bound is not None and row.unit == "ms"]
+def test_every_detector_is_measured_and_within_its_limits() -> None:
+    """The whole study runs with two seeds. A bound on the detection time holds for any seed."""
+    found = measure(seeds=2)
+    limited = [row for row in found.rows if row.bound is not None and row.unit == "ms"]
     assert len(limited) == sum(each.bound_ms is not None for each in DETECTORS)
     assert all(0 < row.measured <= (row.bound or 0) for row in limited)
-    assert {row.detector for row in ON_RECORD.rows} >= {each.name for each in DETECTORS}
-    cells = {(cell.detector, cell.model) for cell in ON_RECORD.classes}
+    assert {row.detector for row in found.rows} >= {each.name for each in DETECTORS}
+    cells = {(cell.detector, cell.model) for cell in found.classes}
     assert cells == {(each.name, model.name) for each in CLASSIFIED for model in MODELS}
 
 
+def test_swim_probes_a_failed_node_as_soon_as_its_paper_predicts() -> None:
+    """The figure is a mean over 2,000 periods, so chance moves it by a few percent."""
+    row = first_ask(4)
+    assert row.measured == pytest.approx(row.bound, rel=0.1)
+
+
 @pytest.mark.slow
-def test_the_recorded_classes_are_up_to_date() -> None:
-    """Uses the first seed of each model, which shows nearly all violations."""
+def test_a_growing_timeout_reaches_the_class_that_each_model_allows() -> None:
+    """The timeout is right from the start, in the end, never, or only for n1. One seed shows it."""
     detector = next(each for each in CLASSIFIED if each.name == "heartbeat, growing")
-    for model in MODELS:
-        cell = classify(detector, model, seeds=1)
-        before = next(
-            c for c in ON_RECORD.classes if (c.detector, c.model) == (detector.name, model.name)
-        )
-        assert cell.broken == {name: seed for name, seed in before.broken.items() if seed == 0}
+    cells = [classify(detector, model, seeds=1) for model in MODELS]
+    assert [strongest(set(cell.broken)) for cell in cells] == ["P", "◇P", "none", "S"]
 
 
 ALL = {each.name for each in (*COMPLETENESS.values(), *ACCURACY.values())}
