@@ -1,0 +1,57 @@
+"""`quorate play`."""
+
+from __future__ import annotations
+
+import json
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from quorate.cli.workbench.play import play_command
+from quorate.errors import UsageError
+from quorate.kernel import Header
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import build_world
+from quorate.workbench.playground.api import Playground
+from quorate.workbench.playground.server import PlaygroundServer
+from support.workbench.playground.requests import JSON, ask
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "arguments", [["bug.json"], ["--claim", "three-generals-cannot-identify-a-traitor:2"]]
+)
+def test_the_command_opens_a_recorded_run_until_ctrl_c(
+    arguments: list[str], tmp_path: Path
+) -> None:
+    header = Header(protocol="paxos", mutant="ignores_votes", executor="check")
+    violation = check(build_world("paxos", mutant=header.mutant), header=header).violation
+    violation.trace.write(tmp_path / "bug.json")
+    command = [sys.executable, "-m", "quorate", "play", *arguments, "--port=0", "--no-browser"]
+    with subprocess.Popen(
+        command,
+        cwd=tmp_path,
+        stdout=subprocess.PIPE,
+        text=True,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # a shell may ignore it
+    ) as process:
+        try:
+            _, body = ask(process.stdout.readline().strip(), "POST", "/call", JSON)
+        finally:
+            process.send_signal(signal.SIGINT)
+    assert process.returncode == 0
+    state = json.loads(body)
+    assert len(state["rows"]) > len(state["nodes"])  # more has happened than their starts
+
+
+@pytest.mark.slow
+def test_the_command_reports_mistakes_before_it_serves() -> None:
+    with pytest.raises(UsageError, match=r"\bpaxos\b"):
+        play_command("paxoss")
+    with pytest.raises(UsageError, match="--world, --set"):
+        play_command(claim="2pc-blocks", world="small")
+    with PlaygroundServer(Playground()) as server, pytest.raises(UsageError, match="--port 0"):
+        play_command("paxos", port=server.server_port)
