@@ -62,7 +62,11 @@ def test_no_message_overtakes_one_of_its_key(
         for key, state in {**states, "free": 0}.items():
             first = OUTBOX.send(connection, f"{key} 1", key=key)
             OUTBOX.send(connection, f"{key} 2", key=key)
-            sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", int(state), first))
+            messages = MessageTable(sql, OUTBOX.name)
+            if state > 0:
+                sql.run(messages.postpone(first, "failed", state))
+            elif state:
+                sql.run(messages.claim([first], Claim.SHARED))
         waiting = OUTBOX.send(connection, "waiting without a key")
         sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", LATER, waiting))
         OUTBOX.send(connection, "without a key")
@@ -73,6 +77,41 @@ def test_no_message_overtakes_one_of_its_key(
         assert due(sql, 1) == ["early 1"]
         assert sorted(due(sql, 3)) == ["early 1", "free 1", "late 1"]
         assert due(sql, 100)[2:] == ["free 1", "free 2", "without a key"]
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_retry_waits_for_another_message_that_blocks_its_key(
+    kind: str, request: pytest.FixtureRequest
+) -> None:
+    """Each key has a retry that is due. Two keys also have a message that is claimed or dead."""
+    with outbox_in(kind, request) as connection:
+        sql = adapt(connection)
+        messages = MessageTable(sql, OUTBOX.name)
+        sql.run(messages.claim([OUTBOX.send(connection, "", key="claimed")], Claim.SHARED))
+        sql.run(messages.postpone(OUTBOX.send(connection, "", key="dead"), "failed", NEVER))
+        for key in "claimed", "dead", "free":
+            sql.run(messages.postpone(OUTBOX.send(connection, key, key=key), "failed", 1))
+        assert due(sql, 100) == ["free"]
+
+
+def test_mariadb_does_the_least_work_for_a_retry(request: pytest.FixtureRequest) -> None:
+    """100 retries are found and claimed. A row of a temporary table means that MariaDB has cached
+    a subquery. Each index on `due` costs a claim one more write, and the search needs only one."""
+    with outbox_in("mariadb", request) as connection:
+        add_failed_messages(connection, 300, 1)
+        sql = adapt(connection)
+        messages = MessageTable(sql, OUTBOX.name)
+        due(sql, 1)
+
+        def temporary_rows() -> int:
+            return int(sql.run(sql.fetch("SHOW SESSION STATUS LIKE 'Handler_tmp_write'"))[0][1])
+
+        before = temporary_rows()
+        rows = sql.run(messages.due_entries(100))
+        sql.run(messages.claim_rows(rows, Claim.SHARED))
+        assert temporary_rows() - before < 20  # the SHOW statements write a few
+        assert len(sql.run(messages.claimed())) == 100
+        assert len(sql.run(sql.fetch(f"SHOW INDEX FROM {MESSAGES} WHERE Column_name = 'due'"))) == 1
 
 
 def work_of_a_batch(connection: Any) -> int:
@@ -130,7 +169,7 @@ def test_mysql_skips_the_backlog_of_a_blocked_key_without_reading_its_rows(
     with outbox_in(kind, request) as connection:
         sql, plans = adapt(connection), []
         dead, *_ = [OUTBOX.send(connection, number, key="stuck") for number in range(301)]
-        sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", NEVER, dead))
+        sql.run(MessageTable(sql, OUTBOX.name).postpone(dead, "failed", NEVER))
         fetch = sql.fetch
 
         async def explaining(query: str, *parameters: object) -> Any:

@@ -16,7 +16,7 @@ TTL_S = 10
 
 
 def row(id: str, crashes: int = 0, due: int = 0) -> MessageRow:
-    return MessageRow(mock.Mock(id=id), due, crashes)
+    return MessageRow(mock.Mock(id=id), due, crashes, number=1)
 
 
 @pytest.fixture

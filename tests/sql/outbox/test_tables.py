@@ -61,8 +61,9 @@ def test_a_batch_takes_few_statements_and_waits_for_no_sender(
     async def deliver() -> list[int]:
         messages = MessageTable(sql, OUTBOX.name)
         await ScheduledTable(sql, OUTBOX.name).enqueue_due(100)
-        due = await messages.due(100)
-        await messages.claim([message.id for message in due], Claim.SHARED)
+        rows = await messages.due_entries(100)
+        await messages.claim_rows(rows, Claim.SHARED)
+        due = [row.message for row in rows]
         await messages.delete([message.id for message in due])
         return [message.payload for message in due]
 

@@ -43,7 +43,7 @@ class RowBatches:
             rows += await self._sql.fetch(query, *batch)
         return rows
 
-    async def update(self, changes: str, values: Sequence[str], *parameters: object) -> None:
+    async def update(self, changes: str, values: Sequence[object], *parameters: object) -> None:
         """Apply the assignments in `changes`, to which the parameters belong."""
         for where, batch in self._conditions(values):
             update = f"UPDATE {self._source} SET {changes} {where}"
@@ -63,7 +63,7 @@ class RowBatches:
             insert = f"INSERT INTO {self._table} ({columns}) VALUES {tuples}"
             await self._sql.execute(insert, *(value for row in batch for value in row))
 
-    def _conditions(self, values: Sequence[str]) -> Iterator[tuple[str, Sequence[str]]]:
+    def _conditions(self, values: Sequence[object]) -> Iterator[tuple[str, Sequence[object]]]:
         for start in range(0, len(values), ROWS_MAX):
             batch = values[start : start + ROWS_MAX]
             yield f"WHERE {self._column} IN {_placeholders(batch)}{self._unindexed}", batch
