@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import time
 from collections import deque
 from collections.abc import Iterator
@@ -16,7 +17,7 @@ from weakref import WeakSet
 import msgspec
 import pytest
 
-from quorate import HealthReason, Mirror, PermissionDenied, UsageError
+from quorate import HealthReason, Key, Mirror, PermissionDenied, UsageError
 from quorate._util import clock
 from quorate._util.fork import ProcessToken
 from quorate.client.async_client import AsyncClient
@@ -31,7 +32,7 @@ from quorate.store.api.values import decode
 from quorate.store.health.registry import STALL_S, HealthRegistry
 from quorate.store.state import history
 from quorate.store.transports.native.dispatcher import TIMED_OUT
-from quorate.store.transports.watch import LinkProgress, WatchBuffer, WatchSpec
+from quorate.store.transports.watch import LAZY_EVENTS, LinkProgress, WatchBuffer, WatchSpec
 from support.client.helpers import spy
 from support.recipes.scripted_core import never
 from support.simulator import World, simulate
@@ -610,3 +611,24 @@ def test_only_open_asyncio_mirrors_of_this_process_restart_eagerly(
         restart_mirrors(eagerly=eagerly)
         runner.run(settle())
         assert (numbers.value, others.watches) == ({"a": value}, watches)
+
+
+@simulate(seeds=1)
+async def test_a_mirror_creates_only_a_few_events_of_its_snapshot_at_a_time(world: World) -> None:
+    """The garbage collector would scan the events of all 300 keys again and again. They are counted
+    when the mirror has reached the last key."""
+    start_replicas(world)
+    counts, name_of = [], Decoder._name
+
+    def counting(decoder: Decoder[Any], key: bytes) -> str:
+        if key == b"many/299":
+            events = [it for it in gc.get_objects() if type(it) is KeyEvent]
+            counts.append(sum(event.key.startswith(b"many/") for event in events))
+        return name_of(decoder, key)
+
+    async with AsyncClient(ENDPOINTS) as client:
+        await client.txn(then=[Key(f"many/{n:03}").put(str(n)) for n in range(300)])
+        with mock.patch.object(Decoder, "_name", counting):
+            many = await client.mirror("many/", dict[str, int])
+        assert many.value == {f"{n:03}": n for n in range(300)}
+    assert 0 < max(counts) <= LAZY_EVENTS

@@ -8,7 +8,7 @@ import math
 from bisect import bisect_right
 from collections import deque
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator
-from itertools import groupby
+from itertools import chain, groupby
 from operator import itemgetter
 from typing import Any, NamedTuple, Self
 
@@ -24,6 +24,8 @@ UNREAD_BYTES_MAX = 64 << 20
 """A watch is suspended while its unread changes use more memory than this."""
 EVENT_BYTES = 500
 """The approximate memory of an event, excluding its key and values."""
+LAZY_EVENTS = 64
+"""The number of events of a lazy snapshot that exist at a time."""
 
 _revision_of = itemgetter(2)
 
@@ -38,6 +40,7 @@ class WatchSpec(msgspec.Struct, frozen=True):
         resync: Whether to continue from a new snapshot if the changes have been compacted.
             Otherwise the watch raises Compacted.
         permits: If not 0, the watch is a `messages.QueueWatch`.
+        lazy_snapshots: Whether the events of a snapshot are an iterator, which can be read once.
     """
 
     start: bytes
@@ -47,6 +50,7 @@ class WatchSpec(msgspec.Struct, frozen=True):
     previous: bool = False
     resync: bool = True
     permits: int = 0
+    lazy_snapshots: bool = False
 
 
 class Position(NamedTuple):
@@ -141,42 +145,54 @@ class WatchBuffer:
             if message.more:
                 return
             self._fragments = []
-            self._append([(message.revision, events)], message)
+            convert = self._lazy_events if self.spec.lazy_snapshots else self._key_events
+            self._append(message.revision, *convert(events), message)
         elif complete := bisect_right(events, message.revision, key=_revision_of):
             self._fragments = events[complete:]
-            self._append(groupby(events[:complete], _revision_of), message)
+            for revision, group in groupby(events[:complete], _revision_of):
+                self._append(revision, *self._key_events(group), message)
         self._position = Position(message.revision, message.store_id)
         self.is_established = True
         # A backlog may end before the revision of a Progress that has overtaken it.
         self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
     def _append(
-        self, revisions: Iterable[tuple[int, Iterable[messages.WatchEvent]]], page: messages.Changes
+        self, revision: int, events: Iterable[KeyEvent], size: int, page: messages.Changes
     ) -> None:
-        """Add a change for each revision that a page has completed."""
+        """Add the change of a revision that a page has completed."""
         # The constructor of a NamedTuple is a Python function, which is slow for every event.
-        new, translate = tuple.__new__, self.translate
-        for revision, group in revisions:
-            events = []
-            size = 0
-            for key, stored, _, replaced in group:
-                item = previous = None
-                size += EVENT_BYTES + len(key)
-                if stored:
-                    value, created, modified, version, lease = stored
-                    item = new(Item, (key, value, created, modified, version, lease))
-                    size += len(value)
-                if replaced:
-                    previous = Item(key, *replaced)
-                    size += len(previous.value)
-                event = new(KeyEvent, (key, item, previous))
-                events.append(event if translate is None else translate(event))
-
-            change = new(Change, (revision, tuple(events), page.is_snapshot, page.store_id))
-            self.changes.append(change)
-            self._sizes.append(size)
-            self._unread_bytes += size
+        change = tuple.__new__(Change, (revision, events, page.is_snapshot, page.store_id))
+        self.changes.append(change)
+        self._sizes.append(size)
+        self._unread_bytes += size
         self._wakeup.set()
+
+    def _lazy_events(self, snapshot: list[messages.WatchEvent]) -> tuple[Iterator[KeyEvent], int]:
+        """Like `_key_events`, but create the events only while they are being read."""
+        # The garbage collector soon ignores the plain tuples of a message, but never a NamedTuple.
+        starts = range(0, len(snapshot), LAZY_EVENTS)
+        parts = (self._key_events(snapshot[at : at + LAZY_EVENTS])[0] for at in starts)
+        size = sum(EVENT_BYTES + len(key) + len(item[0]) for key, item, _, _ in snapshot if item)
+        return chain.from_iterable(parts), size
+
+    def _key_events(self, group: Iterable[messages.WatchEvent]) -> tuple[Iterable[KeyEvent], int]:
+        """Return the events as a reader gets them, and their approximate memory."""
+        new, translate = tuple.__new__, self.translate
+        events = []
+        size = 0
+        for key, stored, _, replaced in group:
+            item = previous = None
+            size += EVENT_BYTES + len(key)
+            if stored:
+                value, created, modified, version, lease = stored
+                item = new(Item, (key, value, created, modified, version, lease))
+                size += len(value)
+            if replaced:
+                previous = Item(key, *replaced)
+                size += len(previous.value)
+            event = new(KeyEvent, (key, item, previous))
+            events.append(event if translate is None else translate(event))
+        return tuple(events), size
 
     def fail(self, error: Exception) -> None:
         """Make `next` raise `error` once all buffered changes have been read."""
