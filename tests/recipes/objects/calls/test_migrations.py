@@ -1,9 +1,11 @@
 """A migration commits once, atomically, and then locks the old release out."""
 
 import asyncio
+import weakref
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from typing import Any
+from unittest import mock
 from uuid import UUID, uuid4
 
 import pytest
@@ -13,6 +15,8 @@ from quorate import (
     IncompatibleVersion,
     UsageError,
 )
+from quorate.recipes.codec import records
+from quorate.recipes.objects.calls.migrations import SLICE_ITEMS
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.schema.definition import definition_of
@@ -154,6 +158,45 @@ def test_the_result_is_stored_in_canonical_form() -> None:
         shop(MutableMapping[UUID, int], {}), change_nothing, converts={change_nothing: ["value"]}
     )
     assert shared.read(new, lambda it: it.value[key]) == 1
+
+
+def test_a_migration_decodes_only_a_few_records_of_a_mapping_at_a_time() -> None:
+    """The garbage collector would scan 1,000 live records again and again. The slice that is being
+    decoded exists together with the one before it."""
+    alive = [0]
+    order = record("Order", cents=(int, 0))
+    shared = SharedObject(shop(MutableMapping[str, order], {}))
+    orders = {str(cents): order(cents) for cents in range(1000)}
+    shared.update(shop(MutableMapping[str, order], {}), lambda _: orders)
+    counted = record("Order", cents=(int, 0))
+    decoded, builder = weakref.WeakValueDictionary[int, Any](), records.record_builder
+
+    def counting_builder(annotation: Any) -> Any:
+        def build(values: Any) -> Any:
+            instance = builder(annotation)(values)
+            decoded[id(instance)] = instance
+            alive.append(len(decoded))
+            return instance
+
+        return build
+
+    with mock.patch.object(records, "record_builder", counting_builder):
+        new = migrated(shop(MutableMapping[str, counted], {}), change_nothing)
+        shared.call(new)
+    assert len(alive) > 1000
+    assert max(alive) <= 2 * SLICE_ITEMS
+    assert shared.read(new, lambda it: [o.cents for o in it.value.values()]) == list(range(1000))
+
+
+def test_two_spellings_of_a_key_are_rejected_even_if_they_are_far_apart() -> None:
+    """The first and the last key are one UUID, and a whole slice lies between them."""
+    keys = [str(UUID(int=0xABC + number)) for number in range(SLICE_ITEMS + 1)]
+    shared = SharedObject(shop(dict[str, int], dict.fromkeys([*keys, keys[0].upper()], 1)))
+    new = migrated(
+        shop(MutableMapping[UUID, int], {}), change_nothing, converts={change_nothing: ["value"]}
+    )
+    with pytest.raises(UsageError, match=r"not committed.*keys"):
+        shared.call(new)
 
 
 def test_each_old_record_gets_its_own_varying_default_once() -> None:
