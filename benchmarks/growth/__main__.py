@@ -18,6 +18,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.recording import ROOT
 
 Row = dict[str, Any]
+FIGURES = "cpu_s", "gc_s", "trips", "mib"
 
 
 def measure(scenario: Scenario, interface: Interface, size: int, source: Path | None) -> list[Row]:
@@ -38,7 +39,7 @@ def rows_of(scenario: Scenario, interface: Interface, source: Path | None) -> li
     sizes = [scenario.size, FACTOR * scenario.size] if scenario.size else [0]
     rows = []
     for runs in zip(*(measure(scenario, interface, n, source) for n in sizes), strict=True):
-        figures = {name: [run[name] for run in runs] for name in ("cpu_s", "trips", "mib")}
+        figures = {name: [run[name] for run in runs] for name in FIGURES}
         about = {"scenario": scenario.name, "subject": scenario.work.__doc__, "sizes": sizes}
         rows.append(about | runs[0] | figures)
     return rows

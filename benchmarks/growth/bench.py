@@ -11,6 +11,7 @@ import contextlib
 import enum
 import gc
 import json
+import math
 import os
 import subprocess
 import sys
@@ -28,6 +29,8 @@ FACTOR = 10
 RATIO_MAX = 13
 NOISE_S = 0.01
 """A row that is cheaper than this at the usual size is compared with this time instead."""
+IDLE_S = 0.005
+"""The CPU time that idle servers use at most while `Bench.settle` sleeps once."""
 TIMEOUT_S = 300
 LAUNCHER = """
 import os, sys
@@ -113,9 +116,17 @@ class Bench:
         deadline = time.monotonic() + TIMEOUT_S
         while not condition():
             assert time.monotonic() < deadline, "the scenario hangs"
-            await resolve(
-                (asyncio.sleep if self.interface is Interface.ASYNC else time.sleep)(0.02)
-            )
+            await self.sleep(0.02)
+
+    async def sleep(self, seconds: float) -> None:
+        await resolve((asyncio.sleep if self.interface is Interface.ASYNC else time.sleep)(seconds))
+
+    async def settle(self) -> None:
+        """Wait for the servers' work in the background, such as a snapshot after many writes."""
+        before_s = -math.inf
+        while (used_s := sum(map(cpu_s, self.servers))) - before_s > IDLE_S:
+            before_s = used_s
+            await self.sleep(0.3)
 
     @contextlib.contextmanager
     def row(self, job: str, *, peer: str = "", power: int = 1) -> Iterator[dict[str, float]]:
@@ -131,7 +142,8 @@ class Bench:
         resident_kib, trips = _memory_kib("VmRSS"), self._trips.count
         servers_s, own_s = sum(map(cpu_s, self.servers)), time.process_time()
         caller: dict[str, float] = {}
-        yield caller
+        with _timing_collections() as collections_s:
+            yield caller
         used_s = caller.get("cpu_s", time.process_time() - own_s)
         row = {
             "job": job,
@@ -139,6 +151,7 @@ class Bench:
             "is_peer": bool(peer),
             "power": power,
             "cpu_s": round(used_s + sum(map(cpu_s, self.servers)) - servers_s, 3),
+            "gc_s": round(sum(collections_s), 3),
             "trips": self._trips.count - trips,
             "mib": round(caller.get("kib", _memory_kib("VmHWM") - resident_kib) / 1024),
         }
@@ -161,6 +174,21 @@ class Bench:
         options = ["--timeout", TIMEOUT_S] if self.endpoints and "backup " not in line else []
         words = *line.split(), *options
         self.program(job or line, sys.executable, "-m", "quorate", *words, codes=codes)
+
+
+@contextlib.contextmanager
+def _timing_collections() -> Iterator[list[float]]:
+    """Yield a list whose sum is the CPU time of this process's garbage collections so far."""
+    times_s: list[float] = []
+
+    def note(phase: str, _: object) -> None:
+        times_s.append(time.thread_time() * (-1 if phase == "start" else 1))
+
+    gc.callbacks.append(note)
+    try:
+        yield times_s
+    finally:
+        gc.callbacks.remove(note)
 
 
 def _memory_kib(name: str) -> int:

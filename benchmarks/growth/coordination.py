@@ -10,7 +10,11 @@ from typing import Any
 import quorate
 from benchmarks.growth.bench import BOTH, TIMEOUT_S, Bench, Interface, scenario
 from benchmarks.growth.model import Tally
+from quorate.recipes.keys.lease import WATCH_AFTER_S
 from quorate.sql.connection import resolve
+
+HOLD_S = 2 * WATCH_AFTER_S
+"""Long enough for every holder to watch its key. Otherwise only the larger size would do so."""
 
 
 @scenario(50, *BOTH)
@@ -18,9 +22,10 @@ async def locks(bench: Bench, n: int) -> None:
     """locks that one client holds"""
     client = await bench.client()
     async with contextlib.AsyncExitStack() as stack:
-        with bench.row("acquire"):
+        with bench.row("acquire and hold"):
             for number in range(n):
                 await bench.enter(client.lock(f"lock {number}", ttl=TIMEOUT_S), stack)
+            await bench.sleep(HOLD_S)
         with bench.row("locks()"):
             await resolve(client.locks())
         with bench.row("release"):
@@ -46,7 +51,7 @@ async def waiters(bench: Bench, n: int) -> None:
     for job, make in kinds.items():
         with bench.row(job):
             await hold_all(make() for _ in range(n))
-    with bench.row("a semaphore of n/2", power=2):  # each must see the limits of all holders
+    with bench.row("a semaphore of n/2"):
         await hold_all(client.semaphore("many", n // 2, ttl=TIMEOUT_S) for _ in range(n))
 
 
@@ -54,9 +59,9 @@ async def waiters(bench: Bench, n: int) -> None:
 async def shared_locks(bench: Bench, n: int) -> None:
     """tasks that want one lock at the same time"""
     client = await bench.client()
-    with bench.row("readers", power=2):  # each must see the limits of all that are ahead
+    with bench.row("readers"):
         await hold_all(client.lock("a", shared=True, ttl=TIMEOUT_S) for _ in range(n))
-    with bench.row("readers, and every tenth a writer", power=2):
+    with bench.row("readers, and every tenth a writer"):
         await hold_all(client.lock("b", shared=i % 10 > 0, ttl=TIMEOUT_S) for i in range(n))
 
 

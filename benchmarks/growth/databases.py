@@ -12,6 +12,7 @@ from unittest import mock
 import quorate
 import quorate.sql
 from benchmarks.growth.bench import BOTH, TIMEOUT_S, Bench, Interface, scenario
+from benchmarks.growth.coordination import HOLD_S
 from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.outbox.batches import RowBatches
@@ -153,6 +154,7 @@ async def django(bench: Bench, n: int) -> None:
         for number in range(n):
             with client.lock(f"lock {number}", ttl=TIMEOUT_S):
                 pass
+        await bench.sleep(HOLD_S)
     with bench.row("messages in one transaction"), transaction.atomic():
         for number in range(n):
             quorate.sql.Outbox("orders").send(connection, number, key=str(number))

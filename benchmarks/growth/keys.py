@@ -31,10 +31,12 @@ async def keys(bench: Bench, n: int) -> None:
     client = await bench.client()
     with bench.row("put all"):
         await fill(client, n)
+        await bench.settle()
     with bench.row("range"):
         assert len(await resolve(client.range(prefix="k/"))) == n
     revision = await resolve(client.put("mark", ""))
     await fill(client, n // 2, b"8" * 100)
+    await bench.settle()
     for job, at in ("pages of 250", None), ("pages of 250 at a past revision", revision):
         with bench.row(job):
             start = b"k/"
@@ -128,7 +130,8 @@ async def etcd_api(bench: Bench, n: int) -> None:
             bench.program(line, *etcdctl, "--dial-timeout=1m", *line.split(), peer=peer)
 
 
-@scenario(2000, Interface.CLIENT, store=False)
+# PBFT hashes its changes once 4,096 have accumulated. A smaller size would leave that work undone.
+@scenario(6000, Interface.CLIENT, store=False)
 async def other_stores(bench: Bench, n: int) -> None:
     """keys of 100 bytes"""
     from support.servers.postgres import Postgres

@@ -6,6 +6,8 @@ import pytest
 
 from benchmarks.growth.__main__ import measure
 from benchmarks.growth.bench import SCENARIOS, Interface, is_too_steep
+from docsite import growth
+from quorate.store.replication.pbft.checkpoints import BACKLOG_RECORDS_MAX
 
 
 @pytest.mark.slow
@@ -27,3 +29,33 @@ def test_a_row_is_steep_if_it_outgrows_its_job(
 ) -> None:
     """The last row is too cheap to be measured at its usual size."""
     assert is_too_steep({"cpu_s": cpu_s, "power": power, "is_peer": False}) == is_steep
+
+
+@pytest.mark.slow
+def test_a_release_after_a_long_hold_takes_at_most_two_round_trips() -> None:
+    """All 40 holders watch their keys. Each ends its watch and revokes its lease, which usually
+    travel together. The rest of the allowance is for heartbeats."""
+    rows = measure(SCENARIOS["locks"], Interface.ASYNC, 40, None)
+    trips = {row["job"]: row["trips"] for row in rows}
+    assert 39 <= trips["release"] <= 2 * 40 + 5
+
+
+def test_pbft_hashes_its_changes_at_both_sizes() -> None:
+    assert SCENARIOS["other_stores"].size > BACKLOG_RECORDS_MAX
+
+
+@pytest.mark.parametrize(("gc_s", "cause"), [(4, "garbage collections"), (1, "do not show")])
+def test_the_page_blames_the_collector_only_if_the_figures_do(
+    gc_s: float, cause: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Only the asyncio client is too steep. Without 4 of its 16 s, it would be within the ratio."""
+    row = {"scenario": "keys", "subject": "keys", "sizes": [1, 10], "job": "range", "power": 1}
+    row |= {"is_peer": False, "gc_s": [0, gc_s], "trips": [1, 1], "mib": [0, 0]}
+    rows = [
+        row | {"through": "Client", "cpu_s": [1, 10]},
+        row | {"through": "AsyncClient", "cpu_s": [1, 16]},
+    ]
+    monkeypatch.setattr(growth, "load_result", lambda _: {"rows": rows})
+    parts = growth.parts()
+    assert cause in str(parts["causes"])
+    assert "| range | 1,000 → 10,000 | 10.0 | **16.0** | 1 | 0 |" in str(parts["table"])
