@@ -15,7 +15,7 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from docsite import DOCS, ROOT, api, catalogue, decisions, lecture, playground
+from docsite import DOCS, ROOT, api, catalogue, lecture, playground
 from docsite.staging import PROJECT_PAGES, stage
 
 
@@ -24,7 +24,6 @@ def build(folder: Path) -> Path:
     pages = {
         **catalogue.pages(with_playground=True),
         **lecture.pages(with_playground=True),
-        **decisions.pages(),
         **api.pages(),
         **api.site_pages(),
     }

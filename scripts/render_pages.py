@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import readme_figures
-from docsite import DOCS, ROOT, api, catalogue, decisions, lecture, measurements, reference
+from docsite import DOCS, ROOT, api, catalogue, lecture, measurements, reference
 from docsite.markup import NOTICE_START
 
 
@@ -20,7 +20,6 @@ def generated_files() -> dict[str, str]:
     return {
         **catalogue.pages(),
         **catalogue.diagrams(),
-        **decisions.pages(),
         **api.pages(),
         **reference.pages(),
         **measurements.pages(),

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 
-from docsite import decisions
 from quorate.cli.commands import all_commands, load
 from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 
@@ -113,10 +112,9 @@ def test_every_test_that_the_threat_model_names_exists() -> None:
     assert named - defined == set()
 
 
-def test_the_index_of_decisions_lists_each_record_once() -> None:
-    (index,) = decisions.pages().values()
-    current = re.findall(r"^- \[.*?\]\((\S+)\)", index, re.MULTILINE)
-    assert sorted(current) == sorted(path.name for path in DOCS.glob("adr/0*.md"))
+def test_no_page_names_a_decision_record() -> None:
+    """The reasons are in docs/design, so a number such as "ADR 7" would lead nowhere."""
+    assert offenders(lambda page: re.findall(r"\bADRs?\b", page.read_text())) == []
 
 
 def test_every_quorate_command_that_a_page_shows_exists() -> None:

@@ -14,7 +14,7 @@ import pytest
 from docsite import DOCS
 from docsite.markup import notice
 from render_pages import generated_files, stale_files, update
-from support.meta.source import ROOT, tracked
+from support.meta.source import PACKAGE, ROOT, tracked
 
 PAGES = [path for path in tracked() if path.suffix == ".md" and path.exists()]
 CODE_BLOCK = re.compile(r"^ *(`{3,}).*?^ *\1$", re.MULTILINE | re.DOTALL)
@@ -88,6 +88,14 @@ def test_every_link_leads_to_a_file_and_an_anchor_in_the_repository() -> None:
         for link in dead_links(page, repository)
     ]
     assert found == []
+
+
+def test_every_section_of_the_design_that_the_source_names_exists() -> None:
+    """Docstrings name sections by their anchors, which change whenever a heading is reworded."""
+    source = "".join(path.read_text() for path in PACKAGE.rglob("*.py"))
+    named = set(re.findall(r"(docs/design/[\w-]+\.md)#([\w-]+)", source))
+    assert named
+    assert {(page, anchor) for page, anchor in named if anchor not in anchors(ROOT / page)} == set()
 
 
 def test_missing_files_and_anchors_count_as_dead_links(tmp_path: Path) -> None:
