@@ -9,7 +9,7 @@ import pytest
 from campaigns.seeded_faults import FILES, scenario
 from support.simulator import FaultKind, run_seed, simulate
 
-SEEDS = 2  # `make nightly PART=seeds` runs 5,000
+SEEDS = 2  # `make nightly PART=seeds` runs 2,000
 
 
 @pytest.mark.slow

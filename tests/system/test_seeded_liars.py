@@ -11,7 +11,7 @@ from support.simulator import simulate
 
 SEEDS = 1_000
 """A liar needs an occasion, so it takes its seeds among these until it has lied in one.
-`make nightly PART=byzantine` runs all of the first 5,000."""
+`make nightly PART=byzantine` runs all of the first 2,000."""
 PARTS = 2
 """Each has some of the liars, so that pytest's workers can share them."""
 
