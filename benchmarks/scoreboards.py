@@ -180,32 +180,6 @@ def state_machine(place: Place) -> Iterator[Scoreboard]:
 
 
 @contextlib.contextmanager
-def spread(place: Place, objects: int) -> Iterator[Scoreboard]:
-    """Open several replicated objects, each with an equal share of the players."""
-
-    def award(key: int) -> None:
-        boards[key % objects].call(Board.award, key // objects)
-
-    def points_of(key: int) -> int:
-        return boards[key % objects].read(Board.points_of, key // objects)
-
-    def search() -> Any:
-        raise NotImplementedError("a search of several objects would not be atomic")
-
-    with contextlib.ExitStack() as stack:
-        client = stack.enter_context(quorate.Client(place.address, timeout=TIMEOUT_S))
-        names = (f"boards/{number}" for number in range(objects))
-        boards = [stack.enter_context(client.replicated(name, Board)) for name in names]
-        yield Scoreboard(
-            fill=lambda count: [board.call(Board.fill, count // objects) for board in boards],
-            award=award,
-            award_last=search,
-            total=lambda: sum(board.read(Board.total) for board in boards),
-            current=Reads(points_of, search),
-        )
-
-
-@contextlib.contextmanager
 def zeo_server(file: Path) -> Iterator[str]:
     """Run the server of ZODB on a new database, and yield its port."""
     import ZODB
