@@ -129,11 +129,12 @@ def page(site: Path) -> Iterator[Page]:
 
 
 def first_result(page: Page, query: str) -> str:
-    """Search from the home page, and return the page of the first result."""
-    page.goto("index.html")
-    page.get_by_role("button", name="Search").first.click()
+    """Type into the open search dialog, and return the page of the first result."""
+    results = page.locator("a[href*='?h=']")
+    page.get_by_role("combobox").clear()
+    expect(results).to_have_count(0, timeout=TIMEOUT_MS)  # or we could read the previous results
     page.get_by_role("combobox").fill(query)
-    link = page.locator("a[href*='?h=']").first.get_attribute("href") or ""
+    link = results.first.get_attribute("href") or ""
     return urlsplit(link).path.lstrip("./").removesuffix(".html")
 
 
@@ -155,9 +156,10 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     summary = (Client.put.__doc__ or "").splitlines()[0]
     assert (site / "reference/api/keys.html").read_text().count(summary) == 1
 
+    page.get_by_role("button", name="Search").first.click()
     assert {query: first_result(page, query) for query in SEARCHES} == SEARCHES
-    page.get_by_role("combobox").fill("one worker of many")
-    page.locator("a[href*='one-worker-of-many.html?h=one']").first.click()
+    assert first_result(page, "one worker of many") == "guides/one-worker-of-many"
+    page.locator("a[href*='?h=']").first.click()
     expect(page.locator("h1")).to_contain_text("Leader election", timeout=TIMEOUT_MS)
 
     page.set_viewport_size(PHONE)
