@@ -97,7 +97,7 @@ def _page(protocol: Protocol, with_playground: bool) -> str:
         f"# {protocol.title}\n",
         f"{escape(summary)}.\n",
         f"![Messages between the nodes, over time]({_diagram(protocol)})\n",
-        "*A run without failures, in which each message takes 1 ms. Green dots are outputs.*\n",
+        "*[A run without failures.](index.md#diagrams)*\n",
         *(f"{escape(paragraph)}\n" for paragraph in protocol.description[1:]),
         table(("Fact", "Value"), facts),
         _classes(protocol, "Roles", ("Role", "Duty"), protocol.roles),

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import inspect
-import io
 import os
 import re
-from collections.abc import Callable, Iterable, Sequence
-from contextlib import redirect_stdout
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any
-from unittest import mock
 
 import jinja2
 
@@ -72,10 +69,3 @@ def bold_if(text: str, is_bold: bool) -> str:
 def block(text: str, language: str = "text") -> str:
     """A block of code or preformatted text."""
     return f"```{language}\n{text.rstrip()}\n```\n"
-
-
-def printed(write: Callable[[], object]) -> str:
-    """The text that a function prints on a terminal of 80 columns."""
-    with mock.patch.dict(os.environ, COLUMNS="80"), redirect_stdout(io.StringIO()) as out:
-        write()
-    return out.getvalue()

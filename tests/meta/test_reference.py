@@ -75,6 +75,22 @@ def test_an_inherited_member_is_described_with_the_class_that_defines_it() -> No
     assert link in section(page, "`CasRegister`")
 
 
+@pytest.mark.parametrize("label", ["- `ttl`: ", "**Returns:** ", "**Raises:**\n\n- `Error`: "])
+def test_only_a_long_and_identical_part_refers_to_an_earlier_one(label: str) -> None:
+    """The long text has 20 words on two lines, and the short one has 2."""
+    long, short = f"{label}{'word ' * 19}\n  end.\n", f"{label}Two words.\n"
+    other = long.replace("end", "tail")
+    earlier: dict[str, str] = {}
+
+    def printed(name: str, text: str) -> str:
+        return repeats.without_repeated_parts(entry(name, ""), text, earlier)
+
+    assert [printed("first", text) for text in (long, short)] == [long, short]
+    assert [printed("second", text) for text in (other, short)] == [other, short]
+    assert printed("AsyncBox.get", long) == long
+    assert printed("third", long).endswith(" As for `first`.\n")
+
+
 def test_a_function_that_two_modules_export_is_described_once() -> None:
     summary = (inspect.getdoc(quorate.workbench.check) or "").splitlines()[0]
     assert sum(page.read_text().count(summary) for page in DOCS.glob("reference/api/*.md")) == 1
