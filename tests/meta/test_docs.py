@@ -61,6 +61,8 @@ def test_every_file_that_a_page_mentions_exists() -> None:
     def missing(page: Path) -> list[str]:
         if page.parent == DOCS / "reference/api":  # docstrings name the files of a user's project
             return []
+        if page == DOCS / "measurements/growth.md":  # its commands run in a temporary folder
+            return []
         shown = {name for _, title, _ in BLOCK.findall(page.read_text()) for name in title.split()}
         paths = filter(is_path, code_words(page) - CREATED - shown)
         missed = [path for path in paths if f"/{path.rstrip('/')}/" not in files]
