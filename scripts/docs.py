@@ -3,6 +3,9 @@
 The pages of docs/ are collected in build/docs, and Zensical builds the site from there. The site
 adds the playground with links into it, and a richer reference of the API.
 Any warning, dead link or dead anchor fails the build.
+
+Zensical succeeds Material for MkDocs, whose end of life is announced. It is young, so its version
+is pinned. Sphinx would need extensions for both Markdown and Google-style docstrings.
 """
 
 from __future__ import annotations

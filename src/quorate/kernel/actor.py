@@ -388,6 +388,8 @@ class Plan(msgspec.Struct, frozen=True):
 
 # Code is generated for the step of each class, because executors spend most of their time here. A
 # field that was not rebound costs one `is`, and the interpreter's caches see only one actor class.
+# Each step gets a new Context. Reusing one would save about 50 ns, but a handler that had kept it
+# could then add effects to another step.
 _STEP = """
 def step(self, event):
     if type(self) is not cls:

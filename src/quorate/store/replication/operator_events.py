@@ -1,7 +1,8 @@
 """Events for operators, which appear in a replica's log and in its status report.
 
 Clients and bad networks decide how often most events happen, so each kind has a rate limit of its
-own. A flood of one kind neither fills the disk nor hides the other kinds.
+own. A flood of one kind neither fills the disk nor hides the other kinds. A logging filter could
+not apply that limit, because the replicas on simulated hosts share the global loggers.
 """
 
 from __future__ import annotations

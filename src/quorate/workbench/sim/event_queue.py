@@ -26,6 +26,7 @@ class EventQueue:
     """Pending events, ordered by time and then by sequence number, and the current time.
 
     The hot loops of the engine push and pop `heap` themselves, which saves a call for each message.
+    A calendar queue or a sorted list is no faster than the heap.
     """
 
     __slots__ = ("heap", "now_us", "number")

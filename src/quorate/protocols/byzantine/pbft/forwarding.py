@@ -3,6 +3,7 @@
 A faulty primary can leave f correct replicas out, and the others see no reason to replace it. If it
 also withholds its own replies, a client that needs a quorum of replies waits forever. Forwarding
 lets the excluded replicas keep up. It also helps a replica that has left the view alone.
+Fetching the state instead would cost too much with a real store.
 
 Source: Berger, Reiser and Bessani, Making Reads in BFT State Machine Replication Fast,
 Linearizable, and Live, SRDS 2021.
