@@ -230,6 +230,7 @@ def record_postgres(target: Path, server: Postgres) -> None:
     async def save(contents: dict[str, Any]) -> None:
         write_json(target / "postgres.json", contents)
         await admin_of(find_target(database.url())).backup(target / "postgres.backup", WAIT_S)
+        # The dump keeps the functions, because a later release calls those that the database has.
         command = [program("pg_dump"), "--inserts", "--no-owner", "--no-privileges", database.url()]
         dump = subprocess.check_output(command, text=True)
         # Commands of psql and most settings would tie the dump to one tool or server version.

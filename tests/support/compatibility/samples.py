@@ -1,4 +1,7 @@
-"""Makes values of any type from its annotations, so that no field is left out of a recording."""
+"""Makes values of any type from its annotations, so that no field is left out of a recording.
+
+Captured traffic would miss the rare messages.
+"""
 
 from __future__ import annotations
 
