@@ -184,6 +184,21 @@ def test_mysql_skips_the_backlog_of_a_blocked_key_without_reading_its_rows(
 
 
 @pytest.mark.external
+def test_mariadb_looks_a_blocked_key_up_once_for_its_whole_backlog(
+    request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """300 messages wait behind a dead one, whose key is not on the short list. MariaDB caches the
+    lookup only if it depends on nothing but the key."""
+    monkeypatch.setattr(table, "LISTED_KEYS_MAX", 0)
+    with outbox_in("mariadb", request) as connection:
+        sql = adapt(connection)
+        dead, *_ = [OUTBOX.send(connection, number, key="stuck") for number in range(301)]
+        sql.run(MessageTable(sql, OUTBOX.name).postpone(dead, "failed", NEVER))
+        assert due(sql, 100) == []
+        [(_, misses)] = sql.run(sql.fetch("SHOW SESSION STATUS LIKE 'Subquery_cache_miss'"))
+    assert 0 < int(misses) <= 3  # one for each of the three subqueries
+
+
 def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(
     postgres: Database, request: pytest.FixtureRequest
 ) -> None:
