@@ -7,8 +7,14 @@ from docsite.markup import table
 from docsite.results import Row, grouped, load_result
 
 HEADINGS = "job", "CPU time (ms)", "ratio", "asyncio", "trips", "MiB"
-QUEUE_READERS = "readers", "readers, and every tenth a writer", "a semaphore of n/2"
-"""The jobs in which each contender reads all requests ahead of its own."""
+KNOWN_CAUSES = {
+    **dict.fromkeys(
+        ["readers", "readers, and every tenth a writer", "a semaphore of n/2"],
+        "each contender reads all requests ahead of its own",
+    ),
+    "put all on PBFT": "in a larger Merkle tree, changes share fewer of the nodes that are hashed",
+}
+"""The jobs whose cost outgrows their input by design, on any machine."""
 
 
 def parts() -> dict[str, object]:
@@ -34,8 +40,8 @@ def parts() -> dict[str, object]:
 
 def _cause(row: Row) -> str:
     """Say why a row is too steep, as far as its figures show that."""
-    if row["job"] in QUEUE_READERS:
-        return "each contender reads all requests ahead of its own"
+    if row["job"] in KNOWN_CAUSES:
+        return KNOWN_CAUSES[row["job"]]
     times = zip(row["cpu_s"], row.get("gc_s", [0, 0]), strict=True)
     if not is_too_steep(row | {"cpu_s": [cpu_s - gc_s for cpu_s, gc_s in times]}):
         return "without the caller's garbage collections, the ratio is within the limit"
