@@ -44,6 +44,11 @@ def outbox_in(
         yield connection
 
 
+def counter(sql: SqlConnection, name: str) -> int:
+    """Return a status variable of MariaDB. Some also count what earlier sessions have done."""
+    return int(sql.run(sql.fetch("SHOW SESSION STATUS LIKE ?", name))[0][1])
+
+
 def due(sql: SqlConnection, limit: int) -> list[Any]:
     return [message.payload for message in sql.run(MessageTable(sql, OUTBOX.name).due(limit))]
 
@@ -79,7 +84,7 @@ def test_no_message_overtakes_one_of_its_key(
         assert due(sql, 100)[2:] == ["free 1", "free 2", "without a key"]
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", database_cases(KINDS))
 def test_a_retry_waits_for_another_message_that_blocks_its_key(
     kind: str, request: pytest.FixtureRequest
 ) -> None:
@@ -94,6 +99,7 @@ def test_a_retry_waits_for_another_message_that_blocks_its_key(
         assert due(sql, 100) == ["free"]
 
 
+@pytest.mark.external
 def test_mariadb_does_the_least_work_for_a_retry(request: pytest.FixtureRequest) -> None:
     """100 retries are found and claimed. A row of a temporary table means that MariaDB has cached
     a subquery. Each index on `due` costs a claim one more write, and the search needs only one."""
@@ -102,14 +108,10 @@ def test_mariadb_does_the_least_work_for_a_retry(request: pytest.FixtureRequest)
         sql = adapt(connection)
         messages = MessageTable(sql, OUTBOX.name)
         due(sql, 1)
-
-        def temporary_rows() -> int:
-            return int(sql.run(sql.fetch("SHOW SESSION STATUS LIKE 'Handler_tmp_write'"))[0][1])
-
-        before = temporary_rows()
+        before = counter(sql, "Handler_tmp_write")
         rows = sql.run(messages.due_entries(100))
         sql.run(messages.claim_rows(rows, Claim.SHARED))
-        assert temporary_rows() - before < 20  # the SHOW statements write a few
+        assert counter(sql, "Handler_tmp_write") - before < 20  # the SHOW statements write a few
         assert len(sql.run(messages.claimed())) == 100
         assert len(sql.run(sql.fetch(f"SHOW INDEX FROM {MESSAGES} WHERE Column_name = 'due'"))) == 1
 
@@ -194,11 +196,12 @@ def test_mariadb_looks_a_blocked_key_up_once_for_its_whole_backlog(
         sql = adapt(connection)
         dead, *_ = [OUTBOX.send(connection, number, key="stuck") for number in range(301)]
         sql.run(MessageTable(sql, OUTBOX.name).postpone(dead, "failed", NEVER))
+        before = counter(sql, "Subquery_cache_miss")
         assert due(sql, 100) == []
-        [(_, misses)] = sql.run(sql.fetch("SHOW SESSION STATUS LIKE 'Subquery_cache_miss'"))
-    assert 0 < int(misses) <= 3  # one for each of the three subqueries
+        assert 0 < counter(sql, "Subquery_cache_miss") - before <= 3  # one for each subquery
 
 
+@pytest.mark.external
 def test_postgresql_hashes_any_number_of_blocked_keys_without_the_index(
     postgres: Database, request: pytest.FixtureRequest
 ) -> None:
