@@ -4,24 +4,30 @@ from __future__ import annotations
 
 import functools
 import json
+import tempfile
 import typing
 from collections.abc import Callable
+from pathlib import Path
+from types import SimpleNamespace
 from typing import Any, NamedTuple
 from unittest import mock
 
 import msgspec
 
-from quorate.kernel import Authenticated
+from quorate import fence_file, fence_headers
+from quorate.kernel import Authenticated, Signed
 from quorate.kernel.process import messages_of
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft import state as pbft_state
 from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.recipes.jobs import shard_locks
 from quorate.recipes.jobs.repository import JobRepository
 from quorate.recipes.jobs.roster import Version
 from quorate.recipes.jobs.state import DueRun, JobState
 from quorate.recipes.jobs.status import RunRecord
-from quorate.recipes.locks.fencing.tokens import storage_name
-from quorate.recipes.locks.lock_queue import Holder
+from quorate.recipes.locks.fencing.tokens import ShardLayout, storage_name
+from quorate.recipes.locks.lock_queue import SHARED, Holder
+from quorate.recipes.objects.calls import forgetting, idempotency
 from quorate.recipes.objects.commit.transactions import fingerprint
 from quorate.recipes.objects.schema.stored_schema import StoredSchema
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
@@ -33,11 +39,13 @@ from quorate.sql.outbox.timing import Repetition
 from quorate.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.sql.two_phase import decision_log
 from quorate.sql.two_phase.ids import TransactionId, key_id
-from quorate.store.api import attachment, framing, key_layout, messages, users
+from quorate.sql.two_phase.keyed_call import KeyedCall
+from quorate.store.api import attachment, folder_layout, framing, key_layout, messages, users
 from quorate.store.api.auth_tokens import hash_token
 from quorate.store.api.items import Item
 from quorate.store.api.pbft import credentials, signed_config
 from quorate.store.api.pbft.busy_notice import ReplicaBusy
+from quorate.store.api.pbft.labels import StoreHistory, StoreLabel
 from quorate.store.api.pbft.signatures import public_key
 from quorate.store.api.pbft.watch_messages import FeedLost, Push
 from quorate.store.api.results import RangeResult, Space, StoreInfo
@@ -45,10 +53,12 @@ from quorate.store.api.store_ids import fencing_token
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.embedded import node_name
 from quorate.store.config.files import Clocks, Members, Replica
+from quorate.store.config.token_format import with_expiry
 from quorate.store.state.log_entry import Entry
 from quorate.store.state.state_machine import Header, SnapshotChunk
 from quorate.store.transports.postgres import notifications, store_copy
 from quorate.store.transports.postgres.entries import DatabaseEntry
+from support.compatibility.recipes import TEA, Shop
 from support.compatibility.samples import RECEIVER, SENDER, Sampler
 from support.compatibility.versions import meaning
 
@@ -174,6 +184,8 @@ _OF_RECIPES = (
     InDoubtStatus,
     OutboxStatus,
     Repetition,
+    shard_locks.ShardNote,
+    forgetting._Notice,
 )
 
 FORMATS = {
@@ -181,9 +193,10 @@ FORMATS = {
     "to a client": client_frames(messages.FromServer),
     "paxos": _peer_frames(PAXOS),
     "pbft": _peer_frames(PBFT, *messages_of((_PBFT_CLIENT,)), Push, FeedLost, ReplicaBusy),
-    **dict(_record(kind, msgspec.msgpack) for kind in (*_RESULTS, *_STORED)),
+    **dict(_record(kind, msgspec.msgpack) for kind in (*_RESULTS, *_STORED, StoreLabel)),
     **dict(_record(kind, msgspec.json) for kind in _OF_RECIPES),
     **dict(map(_attachment_line, (attachment.Attach, attachment.LocalStatus))),
+    "KeyRecord": _record(idempotency.KeyRecord, msgspec.json)[1]._replace(parse=json.loads),
     # Unlike the records above, a schema rejects unknown fields.
     "schema": Format((StoredSchema,), StoredSchema.encode, _decode_unchecked_schema, json.loads),
 }
@@ -251,8 +264,35 @@ def derived_values() -> dict[str, Any]:
         "key of a retired store": key_layout.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
         "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,
+        "lock of a shard": shard_locks.lock_name("a job", 3, 16),
+        "permits of a shared lock": SHARED,
+        "fences of a shard": _fences_of_a_shard(),
+        "id of a call with a key": KeyedCall.of("order 7", Shop.stock, (TEA,), {}).id,
+        "fields of idempotency keys": [idempotency.INDEX_FIELD, idempotency.NOTICE_FIELD],
+        "expiry of the default table of keys": [
+            idempotency.DEFAULT_PERIOD_S,
+            idempotency.DEFAULT_MARK_S,
+        ],
+        "token that expires": with_expiry("qrt_00", 1_800_000_000.5),
+        "prefix of a folder's claim": folder_layout.CLAIM_PREFIX,
+        "signature in a copied store": _signature_under(StoreHistory(8, 7, 7).scope),
     }
     return meaning(values) | enumerations()
+
+
+def _fences_of_a_shard() -> dict[str, Any]:
+    """What a shard with token 9, in a layout with token 8, sends over HTTP and stores."""
+    layout = ShardLayout("a job", "", token=8, lineage=None, shard=1)
+    run = SimpleNamespace(name=shard_locks.lock_name("a job", 1, 2), token=9, _layout=layout)
+    with tempfile.TemporaryDirectory() as folder, fence_file(Path(folder, "data"), run):
+        files = {path.name: path.read_bytes().hex() for path in Path(folder).iterdir()}
+    return {"headers": fence_headers(run), "files": files}
+
+
+def _signature_under(scope: str) -> bytes:
+    _, authenticator = credentials.node_credentials(SENDER, bytes.fromhex(KEYS[SENDER]), PBFT)
+    authenticator.scope_of = lambda _: scope
+    return authenticator.sign(Signed(SENDER, "content")).proof
 
 
 def connection_strings() -> dict[str, Any]:

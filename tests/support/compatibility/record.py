@@ -95,6 +95,7 @@ async def fill(
     lock = await held.enter_async_context(client.lock(f"{name} lock", ttl=DAY_S))
     await lock.publish(f"http://{name}:8000")
     await held.enter_async_context(client.semaphore(f"{name} semaphore", 2, ttl=DAY_S))
+    await held.enter_async_context(client.lock(f"{name} shared lock", shared=True, ttl=DAY_S))
     await held.enter_async_context(client.join_group("workers", {"name": name}, ttl=DAY_S))
     publisher = StatusPublisher(client._core)
     await publisher.publish(OutboxStatus(f"{name} outbox", backlog=2, oldest=100.5, dead=1))
@@ -112,11 +113,15 @@ async def fill(
     async def job(run: Any) -> None:
         pass
 
+    @worker.sharded(f"{name} shards", shards=2)
+    async def shard(run: Any) -> None:
+        pass
+
     async with worker, worker.lifespan():
         while f"{name} job" not in [each.name for each in await client.jobs.list()]:
             await asyncio.sleep(0.1)
         await client.jobs.trigger(f"{name} job")
-        while not await client.jobs.runs(f"{name} job"):
+        while not all([await client.jobs.runs(f"{name} {it}") for it in ("job", "shards")]):
             await asyncio.sleep(0.1)
     await client.jobs.pause(f"{name} job")
 
@@ -259,7 +264,8 @@ def record_tables(target: Path) -> None:
         reminders.send(database, "due", at=past, key="order 7", headers={"trace": "2"})
         reminders.send(database, "later", at=past.replace(year=2200), name="once")
         reminders.send(database, "cron", repeat="0 3 1 1 *", tz="Europe/Paris", name="yearly")
-        reminders.send(database, "interval", repeat=DAY_S, catch_up=3, name="daily")
+        at_noon = past.replace(hour=12)
+        reminders.send(database, "interval", at=at_noon, repeat=DAY_S, catch_up=3, name="daily")
         database.commit()
         write_json(target / "scheduled.json", meaning(reminders.scheduled(database)))
         (target / "sqlite.sql").write_text("\n".join(database.iterdump()) + "\n")

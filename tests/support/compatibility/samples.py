@@ -51,6 +51,7 @@ class Sampler:
             str: f"s{number}",
             bytes: b"b%d" % number,
             datetime: datetime.fromtimestamp(number, UTC),
+            msgspec.Raw: msgspec.Raw(b"%d" % number),
         }
         if kind in simple:
             return simple[kind]

@@ -39,6 +39,8 @@ def meaning(value: Any) -> Any:
             return value.name
         case bytes():
             return value.decode() if value.isascii() else value.hex()
+        case msgspec.Raw():
+            return meaning(bytes(value))
         case datetime():
             return value.isoformat()
     return value
