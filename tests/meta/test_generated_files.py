@@ -16,7 +16,6 @@ WITHOUT_NOTICE = GitIgnoreSpec.from_lines(
         "package-lock.json",
         "/benchmarks/results/",
         "/docs/assets/*.png",
-        "/docs/assets/benchmark.svg",
         "/docs/assets/counterexample.svg",
         "/docs/assets/tickets.svg",
         "/tests/campaigns/hostile/corpus.json",
