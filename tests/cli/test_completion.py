@@ -22,7 +22,7 @@ from support.cli.runner import Quorate
         ("quorate member ", ["add", "remove", "lead", "replace"]),
         ("quorate member re", ["remove", "replace"]),
         ("quorate member add n4 --l", ["--like"]),
-        ("quorate up --protocol ", ["multi_paxos", "pbft"]),
+        ("quorate up --protocol ", ["paxos", "multi_paxos", "pbft"]),
         ("quorate completion ", ["bash", "zsh", "fish"]),
         ("quorate check pax", ["paxos", "paxos_commit"]),
         ("quorate check --crashes 1 two_p", ["two_phase_commit"]),
