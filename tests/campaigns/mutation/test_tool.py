@@ -11,7 +11,14 @@ import pytest
 from campaigns.mutation.injection import SourceFile
 from campaigns.mutation.journal import digest_of_definition
 from campaigns.mutation.mutants import mutants_of
-from campaigns.mutation.scope import PARTS, SOURCE_ROOT, find_tests, part_of
+from campaigns.mutation.scope import (
+    PARTS,
+    SOURCE_ROOT,
+    AcceptedSurvivors,
+    files_of,
+    find_tests,
+    part_of,
+)
 
 TEST_FILE = """
 LIMIT = 1
@@ -35,6 +42,15 @@ def test_the_sources_and_tests_of_a_part_exist(name: str) -> None:
     paths = PARTS[name].sources
     assert [path for path in paths if not (SOURCE_ROOT / path).exists()] == []
     assert find_tests(PARTS[name].tests)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PARTS)
+def test_each_accepted_survivor_is_still_a_mutant(name: str) -> None:
+    """Otherwise a renamed function would only be noticed by the part's next nightly run."""
+    sources = {file: (SOURCE_ROOT / file).read_text("utf-8") for file in files_of(name)}
+    mutants = [mutant for file, text in sources.items() for mutant in mutants_of(file, text)]
+    assert AcceptedSurvivors(name).stale(mutants) == []
 
 
 def test_the_only_call_of_super_can_be_deleted(
