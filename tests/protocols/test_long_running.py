@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import random
 import subprocess
@@ -90,7 +89,7 @@ def test_each_runs_on_real_processes_through_a_kill_and_a_restart_of_all() -> No
     command = [sys.executable, "-m", "campaigns.long_runs", "120"]
     environment = os.environ | {"PYTHONPATH": str(ROOT / "tests")}
     printed = subprocess.check_output(command, cwd=ROOT, env=environment)
-    assert [row["protocol"] for row in json.loads(printed)["rows"]] == list(SUBJECTS)
+    assert [line.partition(":")[0] for line in printed.decode().splitlines()] == list(SUBJECTS)
 
 
 @pytest.mark.slow
