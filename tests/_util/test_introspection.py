@@ -1,6 +1,5 @@
 """Annotations may use names that are imported only for type checkers."""
 
-import sys
 from datetime import date
 from typing import Any, ClassVar
 
@@ -92,9 +91,7 @@ class Stack(Spec):
         if len(self.items) < self.LIMITS[0]:
             yield self.replace(items=(*self.items, item))
 """
-HEADERS = {"as_text": "from __future__ import annotations"}
-if sys.version_info >= (3, 14):
-    HEADERS["lazy"] = ""
+HEADERS = {"as_text": "from __future__ import annotations", "lazy": ""}
 
 
 @pytest.fixture(scope="module", params=HEADERS)

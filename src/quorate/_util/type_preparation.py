@@ -19,6 +19,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from quorate._util.fork import PerProcess
+from quorate._util.introspection import reveal_types_within
 
 T = TypeVar("T")
 
@@ -45,6 +46,7 @@ def _prepare(annotation: T) -> T:
     # A thread may wait here in the middle of an import. That cannot deadlock, because the holder
     # only evaluates annotations, and imports no module that prepares a type.
     with _mutex():
+        reveal_types_within(annotation)
         msgspec.msgpack.Decoder(annotation)
     return annotation
 
