@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import glob
 import os
 import time
 from pathlib import Path
@@ -35,14 +36,19 @@ LOCK_RETRY_S = 0.02
 
 def data_directories(folder: Path) -> list[Path]:
     """Return the stores in a folder. A folder that is in use has exactly one."""
-    return sorted(path for path in folder.glob(_DATA_PATTERN) if path.is_dir())
+    return [path for path in _matches(folder, _DATA_PATTERN) if path.is_dir()]
 
 
 def missing_data(folder: Path) -> Path | None:
     """Return the data directory that a folder used to have, if it now has none. This is detected by
     a marker file, which is created next to each data directory on first use."""
-    marks = sorted(folder.glob(f"{_DATA_PATTERN}.used"))
+    marks = _matches(folder, f"{_DATA_PATTERN}.used")
     return marks[0].with_suffix("") if marks and not data_directories(folder) else None
+
+
+def _matches(folder: Path, pattern: str) -> list[Path]:
+    # `Path.glob` imports a module on first use, which the client's thread must not do.
+    return [folder / name for name in sorted(glob.glob(pattern, root_dir=folder))]
 
 
 class DirectoryLock:
