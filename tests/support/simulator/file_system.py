@@ -224,9 +224,8 @@ class FileSystem:
         self._locked.clear()
 
         for database in self.databases:
-            with contextlib.suppress(Exception):  # the connection is closed
-                if database.in_transaction:
-                    database.execute("ROLLBACK")
+            with contextlib.suppress(Exception):  # the connection belongs to another thread
+                database.close()  # also rolls back, as the end of a real process does
         self.databases.clear()
 
     # These replace the functions of `os` for programs.
