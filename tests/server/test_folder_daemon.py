@@ -128,7 +128,6 @@ def test_commands_use_the_same_folder_and_only_writes_create_it(
 
 
 @pytest.mark.slow
-@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 def test_processes_share_a_folder_however_they_were_started(folder: Path) -> None:
     """This includes clients that were used before a fork, as with gunicorn --preload."""
     client = Client(folder, timeout=HANG_S)
@@ -242,7 +241,6 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
 
 
 @pytest.mark.slow
-@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 def test_a_server_that_sorts_millions_of_keys_is_not_taken_for_a_hung_one(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

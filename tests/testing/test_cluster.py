@@ -145,7 +145,6 @@ def test_keys_are_removed_while_a_test_has_frozen_the_clock(
 
 
 @pytest.mark.slow
-@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 def test_a_fork_does_not_disturb_the_links_of_a_cluster(tmp_path: Path) -> None:
     cluster = FaultyCluster(tmp_path, 1)
     assert cluster.endpoints

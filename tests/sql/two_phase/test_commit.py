@@ -348,7 +348,6 @@ def test_a_block_that_pauses_loses_its_locks(accounts: Accounts) -> None:
     assert accounts.moved() == (1, 1)
 
 
-@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 def test_a_forked_child_has_its_own_counter(accounts: Accounts, coordinator: Coordinator) -> None:
     def transfer() -> None:
         with coordinator.transaction() as tx:

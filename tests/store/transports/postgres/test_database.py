@@ -468,7 +468,6 @@ def test_a_write_that_nobody_could_decode_never_enters_the_log(database: Any) ->
     asyncio.run(write())
 
 
-@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 def test_a_forked_child_continues_from_the_copy_of_its_parent(database: Any) -> None:
     with client_of(database) as client:
         client.put("x", "1")
