@@ -234,7 +234,7 @@ def test_twine_accepts_the_archives(wheel: Path, tmp_path: Path) -> None:
 
 @pytest.fixture(scope="module")
 def find_python(tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], str]:
-    """Returns the Python of a version, such as 3.12: from the PATH, or else from conda-forge."""
+    """Returns the Python of a version, such as 3.15: from the PATH, or else from conda-forge."""
 
     @cache
     def find(version: str) -> str:

@@ -52,8 +52,7 @@ def test_unseeded_generators_of_a_program_repeat() -> None:
 @pytest.mark.slow
 def test_time_based_uuids_do_not_depend_on_the_previous_run() -> None:
     async def scenario(world: World) -> Any:
-        new = getattr(uuid, "uuid7", uuid.uuid1)  # available since Python 3.14
-        return await here(world, "a", lambda: [new() for _ in range(2)])
+        return await here(world, "a", lambda: [uuid.uuid7() for _ in range(2)])
 
     assert run(scenario) == run(scenario)
 

@@ -20,9 +20,9 @@ _callbacks: list[Callable[[], None]] = []
 def register(callback: Callable[[], None]) -> None:
     """Call `callback` at exit, after the callbacks that were registered before it."""
     _callbacks.append(callback)
-    # Since Python 3.13, a forked child of multiprocessing runs `atexit` handlers, but discards the
-    # inherited ones, including `_run`. The finalizers of multiprocessing run after those handlers.
-    if sys.version_info >= (3, 13) and "multiprocessing.util" in sys.modules:
+    # A forked child of multiprocessing runs `atexit` handlers, but discards the inherited ones,
+    # including `_run`. The finalizers of multiprocessing run after those handlers.
+    if "multiprocessing.util" in sys.modules:
         from multiprocessing import parent_process, util
 
         if parent_process() is not None:

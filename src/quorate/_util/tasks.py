@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import inspect
-import sys
-from collections.abc import Callable, Coroutine
+from collections.abc import Coroutine
 from contextvars import Context
 from typing import Any, TypeVar
 
 from quorate.errors import UsageError
 
 T = TypeVar("T")
-F = TypeVar("F", bound=Callable[..., Coroutine[Any, Any, Any]])
 
 
 class TaskSet:
@@ -70,18 +67,6 @@ async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
             task.cancel()
     for task in done:
         task.result()
-
-
-def mark_coroutine_function(function: F) -> F:
-    """Let `inspect` treat a function that returns a coroutine like an `async def`."""
-    if sys.version_info >= (3, 12):
-        inspect.markcoroutinefunction(function)
-    else:
-        # In Python 3.11, `inspect` looks only at this flag, which has no effect on a call. Without
-        # the flag, unittest's `addAsyncCleanup(lock.release)` would never await the release.
-        code = function.__code__
-        function.__code__ = code.replace(co_flags=code.co_flags | inspect.CO_COROUTINE)
-    return function
 
 
 async def wait_for_event(event: asyncio.Event, timeout_s: float | None) -> bool:

@@ -21,8 +21,8 @@ from quorate._util.fork import this_process
 Exit = Callable[..., None]
 E = TypeVar("E", bound=Exit)
 
-_LOOKUP_OPCODES = {opcode.opmap.get(name) for name in ("BEFORE_WITH", "LOAD_SPECIAL")}
-"""The instructions with which a `with` statement looks up `__exit__`, before and since 3.14."""
+_LOOKUP_OPCODE = opcode.opmap["LOAD_SPECIAL"]
+"""The instruction with which a `with` statement looks up `__exit__`."""
 _ENTER_DISTANCE_MAX = 16
 """The most bytes of bytecode between that instruction and the call of `__enter__`."""
 
@@ -78,7 +78,7 @@ class _GuardedExit:
         # Only a `with` statement is known to keep the result for as long as its block runs. Other
         # code may look `__exit__` up, enter by hand, and drop the result. If that counted as the
         # end of the block, a lock would pass to the next waiter while it was still in use.
-        if frame.f_code.co_code[frame.f_lasti] not in _LOOKUP_OPCODES:
+        if frame.f_code.co_code[frame.f_lasti] != _LOOKUP_OPCODE:
             return method
         statement = WithStatement()
         _starting[id(frame)] = frame.f_lasti, statement
@@ -98,4 +98,4 @@ def calling_statement() -> WithStatement | None:
     # entered by hand must not be tied to that statement, which has already ended.
     if frame is None or not 0 <= frame.f_lasti - offset <= _ENTER_DISTANCE_MAX:
         return None
-    return statement if frame.f_code.co_code[offset] in _LOOKUP_OPCODES else None
+    return statement if frame.f_code.co_code[offset] == _LOOKUP_OPCODE else None

@@ -8,7 +8,6 @@ from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
 from quorate._util.introspection import signature_of
-from quorate._util.tasks import mark_coroutine_function
 from quorate.errors import InvalidType
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -30,4 +29,4 @@ def rejects_timeout(method: F) -> F:
             error.__traceback__ = error.__traceback__ and error.__traceback__.tb_next
             raise
 
-    return cast("F", mark_coroutine_function(call) if inspect.iscoroutinefunction(method) else call)
+    return cast("F", inspect.markcoroutinefunction(call) if inspect.iscoroutinefunction(method) else call)

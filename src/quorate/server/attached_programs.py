@@ -53,9 +53,7 @@ class AttachedPrograms:
             self._warning = ""
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        # Python 3.11 logs an error for a handler that is cancelled, as each is when the loop ends.
-        ends = OSError, asyncio.CancelledError, *DECODE_ERRORS
-        with contextlib.suppress(*ends), contextlib.closing(writer):
+        with contextlib.suppress(OSError, *DECODE_ERRORS), contextlib.closing(writer):
             writer.write(b"\n")
             self._requests[writer] = decode_line(await reader.readline(), Attach)
             self.changed.set()

@@ -95,8 +95,6 @@ class Fuzzer:
 
 def fuzz(name: str, cpu_s: float, seed: int) -> Tally:
     """Fuzz one decoder for that much CPU time. If it hangs, end the process with a traceback."""
-    # The watchdog is a thread, so it is started only once. Python 3.11 can crash if a thread
-    # starts just when `tracemalloc` is being started or stopped.
     faulthandler.dump_traceback_later(HANG_S + 10 * cpu_s, exit=True)
     with tempfile.TemporaryDirectory() as directory:
         fuzzer = Fuzzer(all_targets(Path(directory))[name], seed)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import socket
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -129,7 +128,7 @@ def test_a_lock_is_released_between_the_exit_handlers_after_and_before_the_impor
 
 def test_a_child_of_multiprocessing_releases_its_lock_at_exit(endpoints: str) -> None:
     """Only the parent runs `import quorate`. The child's handler must still have the lock, whose
-    TTL outlasts the test. Before Python 3.13, such a child runs no exit handlers at all."""
+    TTL outlasts the test."""
     source = """
         import multiprocessing
         def work():
@@ -141,9 +140,8 @@ def test_a_child_of_multiprocessing_releases_its_lock_at_exit(endpoints: str) ->
         child.join()
         print("locked:", quorate.Client(timeout=HANG_S).lock("child").locked())
     """
-    expected = ["held: True", "locked: False"] if sys.version_info >= (3, 13) else ["locked: True"]
     with Program(endpoints, START, source) as program:
-        assert program.finish() == expected
+        assert program.finish() == ["held: True", "locked: False"]
 
 
 def test_a_read_on_a_folder_lets_other_greenlets_run(folder: Path) -> None:

@@ -467,7 +467,7 @@ def test_a_pickled_lock_keeps_its_wait(wait: int | None, wait_s: float) -> None:
 
 @simulate(seeds=1)
 async def test_a_lock_belongs_to_the_task_that_calls_acquire(world: World) -> None:
-    """Other tasks run the coroutines, as `wait_for` does up to Python 3.11. With a limit of 0 s,
+    """Other tasks run the coroutines, as under `gather` or `shield`. With a limit of 0 s,
     the coroutine never starts. A task that has timed out must not see or release the lock."""
 
     async def time_out(limit_s: float) -> None:

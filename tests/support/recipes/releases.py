@@ -40,7 +40,7 @@ def shop(annotation: Any, default: Any) -> Any:
 
 
 def recursive(define: Callable[[Any], Any]) -> Any:
-    """Imitate the statement `type Alias = define(Alias)` of Python 3.12."""
+    """Imitate the statement `type Alias = define(Alias)`."""
     return type("TypeAliasType", (), {"__type_params__": (), "__value__": property(define)})()
 
 

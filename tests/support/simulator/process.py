@@ -287,8 +287,7 @@ class Process:
 
     def report(self, loop: Loop, error: BaseException | None, message: str) -> None:
         """Handle an error that no program caught: it ends the run, unless it is harmless."""
-        harmless = MemoryError, asyncio.CancelledError  # Python 3.11 reports cancelled handlers
-        if isinstance(error, harmless) or getattr(error, "errno", 0) == errno.EMFILE:
+        if isinstance(error, MemoryError) or getattr(error, "errno", 0) == errno.EMFILE:
             # asyncio closes the connection, or accepts connections again a second later.
             self.queue.note(self.name, message)
         elif self.loop is loop:  # otherwise its process was killed

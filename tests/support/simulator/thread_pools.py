@@ -43,10 +43,8 @@ class Pools:
         begins = pool not in self._ends
         ends = self._ends.setdefault(pool, [])
         try:
-            if begins and hasattr(pool, "_create_worker_context"):  # since Python 3.14
+            if begins:
                 pool._create_worker_context().initialize()
-            elif begins and getattr(pool, "_initializer", None) is not None:
-                pool._initializer(*pool._initargs)
             return partial(settle, future, func(*args, **options), None)
         except BaseException as error:
             return partial(settle, future, None, error)

@@ -42,7 +42,7 @@ def other_pythons() -> list[str]:
     QUORATE_PYTHONS, separated as in PATH, and every python3.N on the PATH.
     """
     named = [path for path in os.environ.get("QUORATE_PYTHONS", "").split(os.pathsep) if path]
-    found = named + [path for n in range(11, 30) if (path := shutil.which(f"python3.{n}"))]
+    found = named + [path for n in range(15, 30) if (path := shutil.which(f"python3.{n}"))]
     others: dict[str, str] = {}
     for python in found:
         ran = subprocess.run(

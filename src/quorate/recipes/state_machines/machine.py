@@ -159,7 +159,7 @@ def _rebinds_self(method: object) -> bool:
     if not (inspect.ismethod(method) and inspect.isfunction(method.__func__)):
         return False
     code = method.__func__.__code__
-    # Python 3.13 merges two instructions into one, whose argument is a pair of names.
+    # Python merges two instructions into one, whose argument is a pair of names.
     stored = [
         step.argval[0] if isinstance(step.argval, tuple) else step.argval
         for step in dis.get_instructions(code)

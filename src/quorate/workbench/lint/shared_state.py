@@ -92,7 +92,7 @@ def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
     for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
         for name, value in list(vars(kind).items()) if is_user_module(kind.__module__) else ():
             member = f"{kind.__name__}.{name}"
-            if name == "__annotate_func__":  # since Python 3.14; it refers to the class's namespace
+            if name == "__annotate_func__":  # it refers to the class's namespace
                 continue
             if isinstance(value, FunctionType):
                 for place, content in _variables(value):

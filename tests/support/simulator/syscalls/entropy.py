@@ -41,5 +41,4 @@ def entropy_patches(simulation: Simulation) -> Iterator[Patch]:
     yield uuid, "getnode", dispatch(simulation, uuid.getnode, _hardware_address)
     yield uuid, "_generate_time_safe", None  # so that uuid1 asks the clock
     for name in ("_last_timestamp", "_last_timestamp_v6", "_last_timestamp_v7"):
-        if hasattr(uuid, name):  # uuid6 and uuid7 are new in Python 3.14
-            yield uuid, name, None  # otherwise they continue from the last run
+        yield uuid, name, None  # otherwise they continue from the last run

@@ -28,9 +28,8 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
             f"ThreadPoolExecutor; {ASYNCIO_ONLY}"
         )
 
-    for name in ("_start_new_thread", "_start_joinable_thread"):  # up to Python 3.12, and later
-        if hasattr(threading, name):
-            yield threading, name, dispatch(simulation, getattr(threading, name), start)
+    name = "_start_joinable_thread"
+    yield threading, name, dispatch(simulation, getattr(threading, name), start)
     yield _thread, "start_new_thread", dispatch(simulation, _thread.start_new_thread, start)
     submit = ThreadPoolExecutor.submit
 

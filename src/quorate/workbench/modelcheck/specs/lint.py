@@ -121,7 +121,7 @@ def _unused(spec: type[Spec]) -> list[str]:
         if file is None:
             return []
         mentioned |= _mentions(file)
-    mentioned.add("__annotate_func__")  # since Python 3.14, a class with annotations has one
+    mentioned.add("__annotate_func__")  # a class with annotations has one
     return [name for name in own if not hasattr(Spec, name) and name not in mentioned]
 
 
