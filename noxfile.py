@@ -11,8 +11,6 @@ A nightly part passes or fails, and records nothing. Each takes less than 45 min
 A benchmark records its figures in benchmarks/results, and needs an idle machine.
 """
 
-from __future__ import annotations
-
 import difflib
 import json
 import os

@@ -5,8 +5,6 @@
 All methods take turns in short rounds, so that other load on the machine affects them alike.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

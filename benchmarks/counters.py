@@ -1,7 +1,5 @@
 """The same set of counters in each system that objects.py measures."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import sys

@@ -5,8 +5,6 @@ the timers of asyncio count in whole milliseconds, and netem needs root. This pr
 in `select`, which counts in microseconds.
 """
 
-from __future__ import annotations
-
 import contextlib
 import multiprocessing
 import select

@@ -4,8 +4,6 @@ Three processes on loopback play three hosts, and share one counter. Each round 
 cluster of each system. The medians of all rounds are printed as JSON.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

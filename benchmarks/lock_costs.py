@@ -3,8 +3,6 @@
 The processes are forked, because starting a hundred interpreters would take most of the time.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import multiprocessing

@@ -1,7 +1,5 @@
 """The services that locks.py compares, with default settings: one server, or three replicas."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import subprocess

@@ -13,8 +13,6 @@ measures idle workers and a new process on Quorate's stores. See lock_costs.py f
 Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [PART] [SYSTEM…]
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import inspect

@@ -6,8 +6,6 @@ machine affects them alike. Each measurement checks that every call has counted 
 To run it: `make bench PART=objects-counters`. ARGS=--help lists the options.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import itertools

@@ -5,8 +5,6 @@
 The outboxes that are compared take turns, so that other load on the machine affects them alike.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -6,8 +6,6 @@ Clients read one record of a replicated object, from three replicas with TLS. Th
 then freezes each follower in turn, and measures the slowest read. It prints the results as JSON.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -6,8 +6,6 @@ The command prints one JSON object, which becomes benchmarks/results/NAME.json. 
 trial, or of a command that fails, stays in the build folder.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

@@ -8,8 +8,6 @@ points have grown by exactly the number of changes.
 To run a part: `make bench PART=objects-lookups`. ARGS=--help lists the options.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The same scoreboard in each system that same_job.py measures, as its users would write it."""
 
-from __future__ import annotations
-
 import contextlib
 import heapq
 import json

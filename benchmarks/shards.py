@@ -10,8 +10,6 @@ Quorate has three replicas, and ZooKeeper has one server.
 Usage, after scripts/lock-peers: PYTHONPATH=.:tests python -m benchmarks.shards
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

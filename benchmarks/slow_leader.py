@@ -6,8 +6,6 @@ caller writes, and rests 50 ms between its calls. The trials of one fault run at
 To run this: `make bench PART=slow-leader`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import fcntl

@@ -10,8 +10,6 @@ the same number of states. A summary goes to stderr. `--only` names files of the
 To record the result, put `python -m benchmarks.recording specifications` before the command.
 """
 
-from __future__ import annotations
-
 import argparse
 import compileall
 import json

@@ -3,8 +3,6 @@
 python -m benchmarks.walks SECONDS
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

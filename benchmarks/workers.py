@@ -6,8 +6,6 @@ Each worker is a process. The idle fleet has jobs that are never due and, with Q
 for every ten of them. The busy fleet has jobs that do nothing, about twice a second in all.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ctypes

@@ -6,8 +6,6 @@ cannot solve consensus (Fischer, Lynch and Paterson 1985), and `quorate flp` sho
     quorate flp examples/majority_vote.py --inputs votes=000,001,011,111
 """
 
-from __future__ import annotations
-
 from quorate.properties.consensus import Decided, Proposed, agreement, termination
 from quorate.workbench import Actor, Context, Message, Network, NodeId, World
 

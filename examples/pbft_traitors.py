@@ -9,8 +9,6 @@ r2 also begins that view in every way that the view changes it has received allo
 nothing breaks; with two, replicas disagree.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import combinations, product
 

@@ -5,8 +5,6 @@ latencies, so use an idle machine. With `--variants FOLDER`, it also saves the w
 light, dark, narrow, and without a leader.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import contextlib

@@ -8,8 +8,6 @@ Zensical succeeds Material for MkDocs, whose end of life is announced. It is you
 is pinned. Sphinx would need extensions for both Markdown and Google-style docstrings.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

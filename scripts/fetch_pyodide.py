@@ -7,8 +7,6 @@ Without npm, the registry and its certificates are read from npm's variables and
 To upgrade, change all pins together: the wheels must be built for Pyodide's Python and platform.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

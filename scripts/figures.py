@@ -4,8 +4,6 @@ The pictures are committed, so that the README shows them anywhere. The screensh
 `dashboard_picture.py` and `playground_picture.py`.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import select

@@ -12,8 +12,6 @@ then keeps the body, and still updates the signature and the docstring. It fails
 not use one of the parameters, as after a new parameter was added to the asyncio method.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess
@@ -99,7 +97,7 @@ def generate(blocking_file: Path) -> str:
 
     text = handwritten + MARKER + "".join(methods)
     imports = "".join(_imports_for(twin_file, text))
-    text = text.replace("import annotations\n", f"import annotations\n\n{imports}", 1)
+    text = re.sub(r"^(?=(from \S+ )?import )", imports, text, count=1, flags=re.MULTILINE)
     text = _ruff(text, blocking_file, "check", "--fix-only", "--select=I,F401")
     return _ruff(text, blocking_file, "format")
 

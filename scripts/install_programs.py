@@ -3,8 +3,6 @@
 Root on Debian gets system packages. Any other user gets what conda-forge has, in the build folder.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -5,8 +5,6 @@ each exception that its body raises under Raises. A class documents the paramete
 constructor under Args, or its fields under Attributes. A property needs only a sentence.
 """
 
-from __future__ import annotations
-
 import ast
 import enum
 import importlib

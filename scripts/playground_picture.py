@@ -3,8 +3,6 @@
 Usage: python scripts/playground_picture.py
 """
 
-from __future__ import annotations
-
 import shutil
 import threading
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Writes the passages of the README that quote benchmarks/results, as a part of `make pages`."""
 
-from __future__ import annotations
-
 import re
 from statistics import median
 from typing import Any

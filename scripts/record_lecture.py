@@ -4,8 +4,6 @@ All claims together take about six minutes. With names as arguments, only those 
 records of the others are kept.
 """
 
-from __future__ import annotations
-
 import argparse
 
 from docsite import findings

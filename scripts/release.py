@@ -8,8 +8,6 @@ copy of the repository, in which it has completed the README and pyproject.toml.
 installs the package by its name, even if the one in the repository still installs a clone.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import runpy

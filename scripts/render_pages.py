@@ -5,8 +5,6 @@ recorded results in benchmarks/results. This takes a few seconds, because it mea
 The README's figures are updated too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -8,8 +8,6 @@ no call has failed. Under scripts/with-delay, every link has the delay of a netw
 To run all parts: `make bench PART=clusters`. ARGS=--help lists the options.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The scoreboard for asyncio tasks, on the data that the blocking clients have created."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

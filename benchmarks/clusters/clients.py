@@ -3,8 +3,6 @@
 A change reads a record, and writes it back unless the record has changed in the meantime.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

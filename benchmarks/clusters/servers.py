@@ -1,7 +1,5 @@
 """Three replicas of each system on loopback, which flush a write before they acknowledge it."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re
@@ -11,7 +9,7 @@ import time
 import urllib.request
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from benchmarks.clusters import PEERS
 from benchmarks.counters import TIMEOUT_S
@@ -20,8 +18,6 @@ from quorate import LocalCluster
 from support.prerequisites import program
 from support.servers.ports import HOST, OFFSETS, free_port
 from support.servers.postgres import Postgres
-
-T = TypeVar("T")
 
 REPLICAS = range(3)
 ETCD, NATS = PEERS / "bin/etcd", PEERS / "bin/nats-server"
@@ -46,7 +42,7 @@ class Cluster(NamedTuple):
         return ",".join(self.addresses[first:] + self.addresses[:first])
 
 
-def retry(operation: Callable[[], T], errors: list[str] | None = None) -> T:
+def retry[T](operation: Callable[[], T], errors: list[str] | None = None) -> T:
     """Call an operation until it returns, and add the types of its exceptions to `errors`."""
     deadline = time.monotonic() + TIMEOUT_S
     while True:

@@ -1,7 +1,5 @@
 """Runs the mixes with many asyncio tasks in each process, as a web service would."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

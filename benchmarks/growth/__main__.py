@@ -1,7 +1,5 @@
 """Runs each scenario twice, in new processes, and prints the rows as JSON. Linux only."""
 
-from __future__ import annotations
-
 import argparse
 import compileall
 import json

@@ -4,8 +4,6 @@ A scenario is written once, as a coroutine. It passes each result of the client 
 so that it runs on `AsyncClient` in an event loop, and on `Client` without one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

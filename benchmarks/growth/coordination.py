@@ -1,7 +1,5 @@
 """Locks, groups and jobs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterable

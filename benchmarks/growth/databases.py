@@ -1,7 +1,5 @@
 """The outbox, the fence and atomic commit, on real databases and in Django."""
 
-from __future__ import annotations
-
 import logging
 import sqlite3
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Keys, watches and mirrors, through each interface and on each kind of store."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 from typing import Any

@@ -1,7 +1,5 @@
 """Replicated objects and state machines."""
 
-from __future__ import annotations
-
 import contextlib
 import pickle
 

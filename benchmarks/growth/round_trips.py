@@ -1,7 +1,5 @@
 """A proxy that counts round trips. It is a process of its own, whose CPU time is not measured."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import multiprocessing

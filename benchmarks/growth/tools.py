@@ -1,7 +1,5 @@
 """The start of a script, and the commands of the workbench."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterable

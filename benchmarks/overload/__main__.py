@@ -6,8 +6,6 @@ offer a multiple of the capacity of Quorate or etcd; that part limits the replic
 needs root. To run all parts: `make bench PART=overload`.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

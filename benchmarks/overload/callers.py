@@ -1,7 +1,5 @@
 """Processes with many clients, each of which holds a lock and writes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

@@ -8,8 +8,6 @@ Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999.
 Command: `python -m benchmarks.speed byzantine`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import operator
@@ -145,7 +143,7 @@ def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
                 before = run(_ordered(cluster))
                 cpu = partial(used_s, cluster.processes.values())
                 loads = run(_load(members, operation, clients, seconds, cpu))
-                sent, requests = map(operator.sub, run(_ordered(cluster)), before)
+                sent, requests = map(operator.sub, run(_ordered(cluster)), before, strict=False)
                 per_second = sum(each.per_second for each in loads)
                 is_ordered = system.protocol == "pbft" and operation == "put"
                 yield Served(

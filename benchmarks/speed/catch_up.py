@@ -7,8 +7,6 @@ restarted with an empty disk.
 Command: `python -m benchmarks.speed catch-up`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """A local cluster whose replicas seem to be far from each other."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Collection

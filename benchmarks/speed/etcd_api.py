@@ -5,8 +5,6 @@ cluster that does not serve the API and on one that does.
 Command: `python -m benchmarks.speed etcd-api --etcd benchmarks/peers/bin`.
 """
 
-from __future__ import annotations
-
 import os
 import statistics
 import tempfile

@@ -1,7 +1,5 @@
 """Put load on a cluster: each caller waits for an answer before it sends the next request."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Simulated users of the service, whose calls and results are recorded and can be checked."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from typing import Any

@@ -4,8 +4,6 @@ Each system runs twice, once in plain text and once secured, and all take turns 
 Command: `python -m benchmarks.speed security`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import statistics

@@ -5,8 +5,6 @@ asks again; callers share one connection, or have one each.
 Command: `python -m benchmarks.speed service`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json as jsons
 import re

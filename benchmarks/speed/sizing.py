@@ -5,8 +5,6 @@ processor time are read from Linux. Then five replicas run with a delay between 
 `python -m benchmarks.speed sizing`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import statistics

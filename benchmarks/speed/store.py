@@ -4,8 +4,6 @@ Three local replicas are filled. Callers write before and during a snapshot. The
 restarted, and another starts with an empty disk. Command: `python -m benchmarks.speed store`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 import subprocess

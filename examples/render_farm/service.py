@@ -43,7 +43,7 @@ async def submit(
         return await board.call_idempotent(idempotency_key, Board.submit, user, scene)
     except QuotaUsedUp as error:
         raise HTTPException(409, str(error)) from None
-    except (quorate.Unavailable, quorate.OutcomeUnknown):
+    except quorate.Unavailable, quorate.OutcomeUnknown:
         raise HTTPException(503, "not confirmed; repeat the request with the same key") from None
 
 

@@ -40,7 +40,7 @@ async def reserve(
         return await hall.call_idempotent(idempotency_key, Hall.reserve, order)
     except NotAvailable as error:
         raise HTTPException(409, str(error)) from None
-    except (quorate.Unavailable, quorate.OutcomeUnknown):
+    except quorate.Unavailable, quorate.OutcomeUnknown:
         raise HTTPException(503, "not confirmed; repeat the request with the same key") from None
 
 

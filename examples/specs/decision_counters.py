@@ -26,11 +26,11 @@ GONE = (-1, True)  # a counter is (count, is_closed)
 IDLE: tuple[Any, ...] = ("idle",)
 
 
-def numbers(s: "DecisionCounters") -> range:
+def numbers(s: DecisionCounters) -> range:
     return range(1, s.transactions + 1)
 
 
-def each_agent(s: "DecisionCounters") -> range:
+def each_agent(s: DecisionCounters) -> range:
     return range(s.agents)
 
 
@@ -80,10 +80,10 @@ class DecisionCounters(Spec):
     def store_rejects_decision(self) -> bool:
         return self.is_foreign()
 
-    def without_response(self) -> "DecisionCounters":
+    def without_response(self) -> DecisionCounters:
         return self.replace(at="unsure")
 
-    def without_counter(self) -> "DecisionCounters":
+    def without_counter(self) -> DecisionCounters:
         return self.replace(at="forgotten")
 
     def closed_by_coordinator(self) -> tuple[int, bool]:
@@ -107,7 +107,7 @@ class DecisionCounters(Spec):
     def agent_distrusts_store(self) -> bool:
         return self.is_foreign()
 
-    def with_owner_killed(self, a: int, n: int) -> "DecisionCounters":
+    def with_owner_killed(self, a: int, n: int) -> DecisionCounters:
         return self.replace(attached=self.attached - {n})
 
     def closed_by_collector(self) -> tuple[int, bool]:
@@ -136,7 +136,7 @@ class DecisionCounters(Spec):
     def is_listed(self, n: int, db: str) -> bool:
         return self.branch[n, db] == "prepared" and not (db == "maria" and n in self.hidden)
 
-    def finished(self, n: int, db: str, how: str) -> "DecisionCounters":
+    def finished(self, n: int, db: str, how: str) -> DecisionCounters:
         if not self.can_finish(n, db):
             return self  # "does not exist"
         if self.is_participant(db):
@@ -145,7 +145,7 @@ class DecisionCounters(Spec):
         attached = self.attached - {n} if db == "maria" else self.attached
         return self.replace(branch=self.branch.put((n, db), how), marker=marker, attached=attached)
 
-    def tell(self, what: str, at: str) -> "DecisionCounters":
+    def tell(self, what: str, at: str) -> DecisionCounters:
         return self.replace(told=self.told.put(self.n, what), at=at)
 
     # The world
@@ -261,7 +261,7 @@ class DecisionCounters(Spec):
 
     # Recovery
 
-    def go(self, a: int, *to: object) -> "DecisionCounters":
+    def go(self, a: int, *to: object) -> DecisionCounters:
         return self.replace(agent=self.agent.put(a, to))
 
     @action(a=each_agent, fair=True)

@@ -50,10 +50,10 @@ class IdempotencyKeys(Spec):
     def is_locked(self, db: str) -> bool:
         return bool(self.holders(db) & {"open", "sent"})
 
-    def after_lock_timeout(self, c: int, db: str) -> "IdempotencyKeys":
+    def after_lock_timeout(self, c: int, db: str) -> IdempotencyKeys:
         return self.rolled_back(c).in_doubt(c, frozenset({db}))
 
-    def after_rejected_insert(self, c: int) -> "IdempotencyKeys":
+    def after_rejected_insert(self, c: int) -> IdempotencyKeys:
         return self.rolled_back(c).go(c, at="failed")
 
     def ends_doubt(self, doubt: Databases, db: str) -> bool:
@@ -69,7 +69,7 @@ class IdempotencyKeys(Spec):
     def is_key_of_another(self, c: int) -> bool:
         return not self.sees_own_key(c)
 
-    def without_evidence(self, c: int) -> "IdempotencyKeys":
+    def without_evidence(self, c: int) -> IdempotencyKeys:
         return self.in_doubt(c, self.inserted[self.current(c)])
 
     # Helpers
@@ -81,20 +81,20 @@ class IdempotencyKeys(Spec):
         """The fates of the attempts that have inserted the key in a database."""
         return {self.fate[attempt] for attempt in ATTEMPTS if db in self.inserted[attempt]}
 
-    def go(self, c: int, **changes: object) -> "IdempotencyKeys":
+    def go(self, c: int, **changes: object) -> IdempotencyKeys:
         changed = self.call[c]._replace(**changes)  # type: ignore[arg-type]
         return self.replace(call=self.call.put(c, changed))
 
-    def tell(self, c: int, what: str) -> "IdempotencyKeys":
+    def tell(self, c: int, what: str) -> IdempotencyKeys:
         return self.go(c, at="done", told=what, doubts=frozenset())
 
-    def rolled_back(self, c: int) -> "IdempotencyKeys":
+    def rolled_back(self, c: int) -> IdempotencyKeys:
         attempt = self.current(c)
         return self.replace(
             fate=self.fate.put(attempt, "abort"), inserted=self.inserted.put(attempt, frozenset())
         )
 
-    def in_doubt(self, c: int, where: Databases) -> "IdempotencyKeys":
+    def in_doubt(self, c: int, where: Databases) -> IdempotencyKeys:
         doubts = self.call[c].doubts
         is_new = not any(doubt & where for doubt in doubts)
         return self.go(c, at="failed", doubts=doubts | {where} if is_new else doubts)

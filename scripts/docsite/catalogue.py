@@ -1,7 +1,5 @@
 """A page for each protocol, from its docstrings, its catalogue entry and its failure-free run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 from importlib import import_module

@@ -1,7 +1,5 @@
 """The tables that compare a cluster with other replicated systems."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from statistics import median

@@ -1,7 +1,5 @@
 """The reference of the command line: the help of each command, with shared options printed once."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Container
 

@@ -4,8 +4,6 @@ Text and lines use `currentColor`, and the accents are readable on white and on 
 picture serves light and dark pages.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Converts signatures, and docstrings in Google's style, to Markdown."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import textwrap

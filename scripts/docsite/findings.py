@@ -4,8 +4,6 @@ Running all claims takes minutes, so their findings are committed, like the resu
 Each claim has a folder in benchmarks/results/lecture, with a JSON file and its diagrams.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Container, Iterable, Iterator
 from pathlib import Path

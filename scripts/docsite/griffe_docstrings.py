@@ -1,7 +1,5 @@
 """A griffe extension that adapts our docstrings to the site."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The page on what each feature costs at ten times its usual size."""
 
-from __future__ import annotations
-
 from benchmarks.growth.bench import RATIO_MAX, Interface, is_too_steep
 from docsite.markup import table
 from docsite.results import Row, grouped, load_result

@@ -1,7 +1,5 @@
 """The tables of the page on plain keys and on the sizing of a replica."""
 
-from __future__ import annotations
-
 from statistics import median
 
 from docsite.markup import span, table

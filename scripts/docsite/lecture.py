@@ -1,7 +1,5 @@
 """A page for each chapter of the lecture, with its claims and their recorded findings."""
 
-from __future__ import annotations
-
 import html
 import re
 

@@ -1,7 +1,5 @@
 """The tables of the page that compares locks and jobs with other systems."""
 
-from __future__ import annotations
-
 from docsite.markup import table
 from docsite.results import Parts, Row, load_result, table_of
 

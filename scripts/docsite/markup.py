@@ -1,7 +1,5 @@
 """Helpers that write Markdown."""
 
-from __future__ import annotations
-
 import inspect
 import os
 import re

@@ -1,7 +1,5 @@
 """The pages of measurements: their prose is in templates/, their figures in benchmarks/results/."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from docsite import cluster_jobs, growth, key_speeds, lock_speeds, object_jobs, overload

@@ -1,7 +1,5 @@
 """The tables that compare replicated objects with their alternatives, and with plain instances."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from docsite.markup import bold_if, table

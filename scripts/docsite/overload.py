@@ -1,7 +1,5 @@
 """The tables of the page on overload."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from docsite.markup import span, table

@@ -1,7 +1,5 @@
 """The playground as a part of the site: the page of `quorate play`, with Python in the browser."""
 
-from __future__ import annotations
-
 import shutil
 import tarfile
 import zipfile

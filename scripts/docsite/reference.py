@@ -1,7 +1,5 @@
 """The reference pages of the command line and of the standard properties."""
 
-from __future__ import annotations
-
 import importlib
 import inspect
 import pkgutil

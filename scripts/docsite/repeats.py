@@ -5,8 +5,6 @@ another entry describes. An asyncio twin is another object, whose docstring says
 its blocking counterpart.
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Sequence

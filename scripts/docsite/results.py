@@ -1,7 +1,5 @@
 """Loads recorded results, and tells the reader of a page where they come from."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from operator import itemgetter

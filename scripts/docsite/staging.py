@@ -1,7 +1,5 @@
 """Adapts pages that are written to be read in the repository to the site generator."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """The docstrings of variables, which exist only in the source, and not at run time."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 from functools import cache

@@ -1,7 +1,5 @@
 """The base classes of Quorate's errors, by what is at fault: caller, peer, protocol or disk."""
 
-from __future__ import annotations
-
 from quorate._util.exports import exported_by
 
 

@@ -1,7 +1,5 @@
 """Files are replaced whole, and are durable on each operating system."""
 
-from __future__ import annotations
-
 import errno
 import fcntl
 import os

@@ -1,7 +1,5 @@
 """The socket of a folder on Windows, which admits only those who can read its file."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

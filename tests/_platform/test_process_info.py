@@ -1,7 +1,5 @@
 """The memory limit of a process, with folders in the place of Linux's control groups."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

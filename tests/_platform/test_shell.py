@@ -1,7 +1,5 @@
 """Commands that the user is asked to copy."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

@@ -1,7 +1,5 @@
 """Concurrent attempts, whose connections are numbers here."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

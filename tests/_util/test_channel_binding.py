@@ -1,7 +1,5 @@
 """A signed login is bound to its TLS connection, or fails."""
 
-from __future__ import annotations
-
 import ssl
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Untrusted text in terminals, JSON and logs."""
 
-from __future__ import annotations
-
 import io
 import json
 import logging

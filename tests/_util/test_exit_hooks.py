@@ -1,7 +1,5 @@
 """Callbacks run at exit even on a Python that lacks the private names that make them run early."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """A forked child can tell its parent's objects from its own, and leaves them alone."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

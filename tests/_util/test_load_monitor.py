@@ -1,7 +1,5 @@
 """When a server says that it is busy. Blocking a simulated event loop stands for work."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from unittest import mock

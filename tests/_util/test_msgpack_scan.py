@@ -1,7 +1,5 @@
 """The scanner agrees with msgspec about where a value ends, and stops at its limit."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

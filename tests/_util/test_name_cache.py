@@ -1,7 +1,5 @@
 """The last known addresses of a host, with the test as the name server."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

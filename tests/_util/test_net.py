@@ -1,7 +1,5 @@
 """Connecting to a host that has several IP addresses. The test decides how each attempt ends."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

@@ -1,7 +1,5 @@
 """The line of progress on stderr."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

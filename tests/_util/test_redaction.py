@@ -1,7 +1,5 @@
 """No struct shows its secrets, in a log or in a traceback."""
 
-from __future__ import annotations
-
 import ast
 
 import pytest

@@ -1,7 +1,5 @@
 """Connections take turns on the event loop. Work takes virtual time, so all figures are exact."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import time

@@ -1,7 +1,5 @@
 """Tables, lists and colour on a terminal."""
 
-from __future__ import annotations
-
 import io
 import sys
 

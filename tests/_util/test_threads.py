@@ -1,7 +1,5 @@
 """Waits that a signal can interrupt, and coroutines on a loop of their own."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import threading

@@ -1,7 +1,5 @@
 """A block is tied only to the `with` statement that has entered it, and only in that process."""
 
-from __future__ import annotations
-
 import _thread
 import queue
 from unittest import mock

@@ -1,7 +1,5 @@
 """What `quorate raise-format` checks before it sends its command, and what it reports."""
 
-from __future__ import annotations
-
 import contextlib
 from typing import Any
 from unittest import mock

@@ -3,8 +3,6 @@
 To print the rows as JSON: `PYTHONPATH=tests python -m campaigns.calm_leader [SECONDS]`.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import sys

@@ -3,8 +3,6 @@
 PYTHONPATH=tests python -m campaigns.counting kill|pause|blink ROUNDS DIRECTORY
 """
 
-from __future__ import annotations
-
 import itertools
 import os
 import random

@@ -5,8 +5,6 @@ It plays the operator, and a program that holds a lock. Its arguments are the di
 guides and the protocol. It prints what the program has seen, as JSON.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

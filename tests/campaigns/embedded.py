@@ -7,8 +7,6 @@ send requests to all hosts throughout. The history of the sales must be lineariz
 working host must sell tickets during and after each fault. The result is printed as JSON.
 """
 
-from __future__ import annotations
-
 import http.client
 import itertools
 import os
@@ -160,7 +158,7 @@ class Buyers:
             connection.request("POST", "/")
             response = connection.getresponse()
             status, body = response.status, response.read()
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             status, body = http.client.GATEWAY_TIMEOUT, b""
 
         if status == http.client.OK:

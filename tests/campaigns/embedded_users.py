@@ -7,8 +7,6 @@ user namespace has only one user. The users exist only in the campaign's mount n
 kills all processes of a host, and keeps its files. The result is printed as JSON.
 """
 
-from __future__ import annotations
-
 import collections
 import contextlib
 import http.client

@@ -8,8 +8,6 @@ a message that exceeds a frame, and writes, a watch, a state transfer and a back
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.extremes FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

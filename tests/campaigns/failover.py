@@ -5,26 +5,22 @@
 It fails if more than 5 % of the seeds exceed a pause's limit, or after a needless election.
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import math
 from collections.abc import Iterator
 from functools import partial
-from typing import TypeVar
 
 from support.simulator import run_seed
 from support.simulator.programs import Program
 from support.system.failover import PAUSES_MAX_S, Failure, Trouble, pause_at_failure, unrest
 
-T = TypeVar("T")
 STALL_ELECTIONS_MAX = 3
 """A leader that stalls for longer than the election timeout twelve times in a minute may be
 replaced, but the timeouts must then adapt, and not let each stall cause an election."""
 
 
-def results_of(scenario: Program[T], seeds: int) -> Iterator[T]:
+def results_of[T](scenario: Program[T], seeds: int) -> Iterator[T]:
     """Yield the result of each seed. Raises the error of a seed that fails."""
     for seed in range(max(seeds, 1)):
         run = run_seed(scenario, seed)

@@ -5,8 +5,6 @@ Each of these is a program that prints the first such seed for each:
 `PYTHONPATH=tests python -m campaigns.guards [SEEDS [NAME…]]`.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Callable, Mapping

@@ -3,8 +3,6 @@
 See `guard_search` for how to run this module.
 """
 
-from __future__ import annotations
-
 import socket
 from typing import Any
 

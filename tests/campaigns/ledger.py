@@ -1,7 +1,5 @@
 """A program that numbers the rows of a ledger under a lock, on simulated hosts or in processes."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import signal

@@ -9,8 +9,6 @@ To run it: `PYTHONPATH=tests python -m campaigns.live_faults SECONDS [SEED]`. Th
 faults, but not their timing.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

@@ -8,8 +8,6 @@ To run it on a folder, PostgreSQL and a cluster, each for some seconds:
 `PYTHONPATH=tests python -m campaigns.live_jobs SECONDS [SEED]`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import random

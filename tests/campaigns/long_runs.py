@@ -6,8 +6,6 @@ After each phase, the nodes must agree, and each input must have taken effect on
 and the writes of n1, which is not killed, must not grow from an early tenth to the last one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import multiprocessing

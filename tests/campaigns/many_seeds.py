@@ -6,8 +6,6 @@ A campaign fails if a seed violates a property. It also fails if an event that i
 has never occurred, because the seeds would then pass without showing anything.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -6,8 +6,6 @@ an attack that the workload does not meet by chance, and a test of their own rem
 See `guard_search` for how to run this module.
 """
 
-from __future__ import annotations
-
 import contextlib
 from functools import partial
 from typing import Any

@@ -12,8 +12,6 @@ In the mode `lasting`, only a majority and the client are healed, and the other 
 `PYTHONPATH=tests python -m campaigns.seeded_faults lasting FROM TO [paxos|pbft]`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import random

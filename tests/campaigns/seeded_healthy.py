@@ -12,8 +12,6 @@ pause     the failure delays no call by more than `Conditions.pause_max_s`
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_healthy FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

@@ -6,8 +6,6 @@ fault (progress), and no worker may log an error of the package itself (errors).
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_jobs FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random
@@ -144,7 +142,7 @@ class _Operator:
 async def _succeeds(request: Callable[[str], Awaitable[None]]) -> bool:
     try:
         await request(JOB)
-    except (ServiceError, UsageError):  # faults may keep the first worker from creating the job
+    except ServiceError, UsageError:  # faults may keep the first worker from creating the job
         return False
     return True
 

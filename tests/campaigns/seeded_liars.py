@@ -7,8 +7,6 @@ promises are those of the workload, and hold from the start: only progress waits
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_liars FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import sys

@@ -10,8 +10,6 @@ The seed also picks the kind of store. The promises are:
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_locks SCENARIO FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

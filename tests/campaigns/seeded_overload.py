@@ -8,8 +8,6 @@ To compare the two under each load:
 `PYTHONPATH=tests python -m campaigns.seeded_overload SEEDS`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

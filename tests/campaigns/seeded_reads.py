@@ -12,8 +12,6 @@ both ways     before the fault, both the leader and the readers have confirmed r
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_reads FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

@@ -12,8 +12,6 @@ errors   no worker logs an error of the package itself
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.seeded_shards FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -6,8 +6,6 @@ after an error. Each client holds a lock with the default `ttl`.
 `make nightly PART=overload` checks each kind of surge, and crowds of up to 2,000 clients.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import dataclasses
@@ -266,7 +264,7 @@ async def surge(
         capacity,
         useful / (SURGE_S - SETTLING_S),
         dict(load.errors),
-        sum(map(str.__ne__, ballots_before, await ballots())),
+        sum(map(str.__ne__, ballots_before, await ballots(), strict=False)),
         held.count(False),
         load.late_errors,
         load.late_longest_s,

@@ -5,8 +5,6 @@ A replica that is killed loses its leaks, so two of them are only paused and cut
 run of less than twenty minutes may fail.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from campaigns import live_faults

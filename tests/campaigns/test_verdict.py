@@ -1,7 +1,5 @@
 """A campaign of seeds reports its verdict through its exit status."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

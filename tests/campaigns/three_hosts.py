@@ -5,8 +5,6 @@ It plays the administrator's machine, and the switch. Its arguments are the guid
 for `quorate init`. It leaves the payload for each port in the file PORT.capture.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 import shlex

@@ -1,7 +1,5 @@
 """How a campaign of seeds ends: it prints its totals, and its exit status is its verdict."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter

@@ -2,8 +2,6 @@
 repeatedly while clients write.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

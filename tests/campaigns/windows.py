@@ -3,8 +3,6 @@
 The arguments are passed to pytest, and name the tests.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.wrong_volumes_pbft FROM TO [REPLICAS]`.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable
 from functools import partial

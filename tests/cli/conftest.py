@@ -1,7 +1,5 @@
 """A fixture that runs the command line in this process."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.cli import run

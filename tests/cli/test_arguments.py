@@ -1,7 +1,5 @@
 """Help, version, and errors in arguments that say what to do."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

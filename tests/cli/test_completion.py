@@ -1,7 +1,5 @@
 """Shell completion of commands, options and protocol names."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

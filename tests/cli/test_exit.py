@@ -1,7 +1,5 @@
 """How commands end: crashes, Ctrl-C, and output that cannot be written."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

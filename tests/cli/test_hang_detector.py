@@ -1,7 +1,5 @@
 """A function in the user's file that never returns is reported."""
 
-from __future__ import annotations
-
 import signal
 from pathlib import Path
 

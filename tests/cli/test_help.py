@@ -1,7 +1,5 @@
 """Every `--help` has an example, and every example is a valid command line."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -1,7 +1,5 @@
 """A command imports only what it needs, and names an extra that it lacks."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Commands work and show their results in any encoding and at any width."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,7 +1,5 @@
 """Every parameter of the public API rejects a bad argument with one of Quorate's own errors."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

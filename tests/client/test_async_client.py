@@ -1,7 +1,5 @@
 """The asyncio client, with a replica that answers as each test requires."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine
 from typing import Any

@@ -1,7 +1,5 @@
 """The blocking client in programs that gevent has patched."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Ranges, revisions, transactions and leases through the asyncio client, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Several workers write a ledger, while the lock holder is paused for three leases."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from functools import partial

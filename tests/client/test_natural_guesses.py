@@ -1,7 +1,5 @@
 """Plain mistakes that would otherwise go unnoticed: each one works, or is reported."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import dataclasses

@@ -1,7 +1,5 @@
 """The blocking client and its objects offer what the asyncio ones do."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import threading

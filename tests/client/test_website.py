@@ -1,7 +1,5 @@
 """Four uvicorn workers that share a folder, while the one that runs the singleton fails."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

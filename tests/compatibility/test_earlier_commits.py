@@ -4,8 +4,6 @@ The folder `earlier` has a folder store of commit 555d634a, a Paxos cluster of c
 the backup of a cluster of commit 555d634a. Each JSON file says what its store held.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 import shlex

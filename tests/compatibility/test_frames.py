@@ -1,7 +1,5 @@
 """Today's code understands the messages and records of each version, and can still write them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

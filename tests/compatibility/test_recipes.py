@@ -1,7 +1,5 @@
 """Today's code continues the objects, proposals, groups and prepared files of each version."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 from collections.abc import Iterator

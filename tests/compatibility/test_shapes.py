@@ -1,7 +1,5 @@
 """Old and new releases apply the same log, so whatever it may contain belongs to a format."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.store.api.store_format import ADDED_IN, FIRST_FORMAT, FORMAT

@@ -1,7 +1,5 @@
 """Today's code serves the stores of each version, and restores its backups."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from pathlib import Path

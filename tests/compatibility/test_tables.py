@@ -1,7 +1,5 @@
 """Today's code uses the tables that each version has created, even if a later one adds columns."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 from collections.abc import Iterator

@@ -4,8 +4,6 @@
 QUORATE_TEST_OLD names the Python of an environment with an earlier release, that is the old one.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import json

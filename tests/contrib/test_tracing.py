@@ -1,7 +1,5 @@
 """Hooks, and the integrations with OpenTelemetry and Sentry that are built on them."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import runpy

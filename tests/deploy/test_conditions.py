@@ -1,7 +1,5 @@
 """Each condition reaches the doctor, the metrics and an alert."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

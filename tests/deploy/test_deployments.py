@@ -4,8 +4,6 @@ Temporary directories stand in for volumes, and free ports on loopback for the h
 file is only read here, because `make nightly PART=containers` runs it with Docker.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

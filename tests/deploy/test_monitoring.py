@@ -1,7 +1,5 @@
 """The shipped alert rules and Grafana dashboard, with a real Prometheus."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Each file of deploy/ passes the validator of its format, and fails it with one mistake."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

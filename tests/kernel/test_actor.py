@@ -1,12 +1,10 @@
 """Steps of actors: they are pure, write changed fields, and select handlers by annotations."""
 
-from __future__ import annotations
-
 import collections
 import dataclasses
 import traceback
 from dataclasses import dataclass
-from typing import Any, Generic, NewType, TypeVar
+from typing import Any, NewType
 
 import msgspec
 import pytest
@@ -408,14 +406,11 @@ def test_one_handler_may_take_several_messages() -> None:
     assert set(plan_of(Either).handlers) == {Add, Note}
 
 
-P = TypeVar("P", bound=Message)
-
-
-class Parcel(Message, Generic[P], frozen=True):
+class Parcel[P: Message](Message, frozen=True):
     content: P
 
 
-class Porter(Actor, Generic[P]):
+class Porter[P: Message](Actor):
     last: Stable[Parcel[P] | None] = None
 
     def on_parcel(self, ctx: Context, src: NodeId, m: Parcel[P]) -> None:

@@ -1,7 +1,5 @@
 """A line of JSON keeps its infinities, and is encoded twice only if it may have one."""
 
-from __future__ import annotations
-
 import math
 
 import msgspec

@@ -1,7 +1,5 @@
 """The persistent map, against a plain dict."""
 
-from __future__ import annotations
-
 import enum
 import gc
 import pickle

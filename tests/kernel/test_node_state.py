@@ -1,7 +1,5 @@
 """The meaning of events and effects to a node, in every executor."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

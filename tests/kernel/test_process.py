@@ -1,7 +1,5 @@
 """Roles that share a crash."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import ProtocolBug, UsageError

@@ -3,8 +3,6 @@
 tests/runtime/test_node.py shows the same for a node on real sockets.
 """
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

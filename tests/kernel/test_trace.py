@@ -1,7 +1,5 @@
 """Traces: written once, read back the same, equal in every process."""
 
-from __future__ import annotations
-
 import math
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Worlds, properties and what actors may sign."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The demonstration of `make run`."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

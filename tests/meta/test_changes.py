@@ -1,7 +1,5 @@
 """`make check` runs the tests of whatever differs from `main`."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

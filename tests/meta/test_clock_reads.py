@@ -5,8 +5,6 @@ earlier still reads the real clock, and two runs of one seed would then differ. 
 `datetime.now` and its relatives for the same reason.
 """
 
-from __future__ import annotations
-
 import ast
 import inspect
 import time

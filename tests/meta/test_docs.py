@@ -1,7 +1,5 @@
 """Everything that the documentation names exists. test_pages.py checks the links."""
 
-from __future__ import annotations
-
 import ast
 import pkgutil
 import re
@@ -78,7 +76,7 @@ def test_every_dotted_name_that_a_page_mentions_exists() -> None:
         for name in filter(is_dotted_name, code_words(page)):
             try:
                 pkgutil.resolve_name(name)
-            except (ImportError, AttributeError):
+            except ImportError, AttributeError:
                 if f'"{name}"' not in TELEMETRY:
                     yield name
 

@@ -7,8 +7,6 @@ example of atomic commit finds a `coordinator` of the engines `orders` and `ledg
 table `entries`; $ORDERS_URL and $LEDGER_URL name the same databases.
 """
 
-from __future__ import annotations
-
 import ast
 import asyncio
 import doctest

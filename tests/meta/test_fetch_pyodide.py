@@ -1,7 +1,5 @@
 """Without npm, Pyodide comes from the registry that npm is configured with, and is verified."""
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 

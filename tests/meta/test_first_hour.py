@@ -6,8 +6,6 @@ ports and the addresses of stores are replaced. They need the package index. `ma
 runs the two programs, in its own environment, and looks up the names in the lecture's table.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import json

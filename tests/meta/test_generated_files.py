@@ -1,7 +1,5 @@
 """`.gitattributes` marks the generated files, and none that is written by hand."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from pathspec import GitIgnoreSpec

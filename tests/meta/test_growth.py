@@ -1,7 +1,5 @@
 """The benchmark of growth measures what it says. Only its counts are gated, and never its times."""
 
-from __future__ import annotations
-
 import pytest
 
 from benchmarks.growth.__main__ import measure

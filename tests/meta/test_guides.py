@@ -10,8 +10,6 @@ etcd gets a real one as $QUORATE, and so does that about PostgreSQL, whose URL i
 `pytest --rewrite` writes the output of the commands into the guide.
 """
 
-from __future__ import annotations
-
 import ast
 import os
 import re

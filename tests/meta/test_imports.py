@@ -1,7 +1,5 @@
 """The directions of imports between the parts of the package."""
 
-from __future__ import annotations
-
 import ast
 import importlib
 import subprocess

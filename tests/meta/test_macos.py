@@ -1,7 +1,5 @@
 """Quorate works without the calls and files that only Linux has."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -4,8 +4,6 @@ The tests that build or install it need the package index. `make nightly PART=pa
 all.
 """
 
-from __future__ import annotations
-
 import ast
 import contextlib
 import email

@@ -1,7 +1,5 @@
 """Every page works as plain Markdown in the repository, and the generated pages are up to date."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Container, Iterator

@@ -1,7 +1,5 @@
 """The tables of noxfile.py, and how `make nightly` and `make bench` choose from them."""
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import re

@@ -1,7 +1,5 @@
 """The tests find their programs on any machine, and say what they have left out."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Every entry of the catalogue matches the code, and every reason to ignore an event occurs."""
 
-from __future__ import annotations
-
 import ast
 import importlib
 import re

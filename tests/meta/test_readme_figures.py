@@ -1,7 +1,5 @@
 """The figures in the README are those that the benchmarks have recorded."""
 
-from __future__ import annotations
-
 import re
 
 from readme_figures import README, with_recorded_figures

@@ -1,7 +1,5 @@
 """Only a complete run replaces a recorded result, and each result is on a page."""
 
-from __future__ import annotations
-
 import json
 import sys
 from datetime import date

@@ -1,7 +1,5 @@
 """The generated reference prints each thing once, and leaves out nothing that differs."""
 
-from __future__ import annotations
-
 import inspect
 import re
 

@@ -1,7 +1,5 @@
 """`scripts/setup` installs once, and recovers by itself. A script stands in for the installer."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

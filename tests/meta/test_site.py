@@ -1,7 +1,5 @@
 """The documentation site builds without a warning, and works in a browser without the internet."""
 
-from __future__ import annotations
-
 import importlib
 import re
 import threading

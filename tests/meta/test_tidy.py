@@ -1,7 +1,5 @@
 """The rules of tidiness that ruff cannot check."""
 
-from __future__ import annotations
-
 import ast
 import importlib
 import inspect

@@ -1,7 +1,5 @@
 """Marks alone decide the tier of a test, and a test that lacks one is told which."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -4,8 +4,6 @@ Each checker must find an error in each line that ends with `# rejected`, and in
 Quorate as an installed package, without the settings of this project.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

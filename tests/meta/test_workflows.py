@@ -1,7 +1,5 @@
 """The workflows in .github agree with the project. `bash scripts/actionlint` lints them."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The commands that start processes or servers, with a console that has only ASCII."""
 
-from __future__ import annotations
-
 import os
 import sys
 import urllib.request

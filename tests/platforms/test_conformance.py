@@ -1,7 +1,5 @@
 """The conformance suite, without faults. tests/system/conformance has them, on Linux."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import secrets

@@ -1,7 +1,5 @@
 """Ctrl-C stops a worker gracefully, and interrupts a call that waits."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`FileDirectory` keeps the promises of a participant on every operating system."""
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The default folder: its server is started by clients, outlives them, and may be terminated."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

@@ -1,7 +1,5 @@
 """Quorate in a user's project: the Django tutorial, and the fixtures of pytest."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The delivery guarantees of groups, each judged by the outputs of a few short runs."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Actor, GlobalState, Output, Property

@@ -1,7 +1,5 @@
 """The observer of histories, and the property that judges what it saw."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The catalogue: finding protocols, reading their entries, building their worlds."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

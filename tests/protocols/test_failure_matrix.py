@@ -8,8 +8,6 @@ Source of the rows: Gray and Lamport, TODS 31(1) 2006, section 3.3 and 4; Bernst
 Goodman, 1987, section 7.4 and 7.5; Skeen, SIGMOD 1981.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Long histories of the Paxos and PBFT that clusters run are safe, and expose unsafe mistakes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from types import ModuleType
 from typing import Any

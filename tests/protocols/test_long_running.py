@@ -1,7 +1,5 @@
 """The long-running protocols with equal payloads, long histories, unknown nodes and lost disks."""
 
-from __future__ import annotations
-
 import os
 import random
 import subprocess

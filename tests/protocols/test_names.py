@@ -1,7 +1,5 @@
 """The name of a node has no effect, even if something else in the protocol has the same name."""
 
-from __future__ import annotations
-
 from bisect import bisect
 from typing import Any
 

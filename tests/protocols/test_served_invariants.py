@@ -3,8 +3,6 @@
 No message from a peer can do that, so these tests call the replica's methods directly.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

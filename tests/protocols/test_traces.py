@@ -1,7 +1,5 @@
 """Golden traces: the failure-free run of every protocol, as text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Nodes in one process, on real sockets and disks."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

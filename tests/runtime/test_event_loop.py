@@ -1,7 +1,5 @@
 """What nodes require of the event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import os

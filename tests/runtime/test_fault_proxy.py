@@ -1,7 +1,5 @@
 """Links that can be cut."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import socket

@@ -1,7 +1,5 @@
 """The duration of a sync that a replica reports for its disk. The test sets the clock."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

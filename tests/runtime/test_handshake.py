@@ -1,7 +1,5 @@
 """Links without I/O: only what the peer sent arrives at the other end, once and in order."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

@@ -1,7 +1,5 @@
 """After kill -9 at any moment, a node still has everything that it has confirmed."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import subprocess

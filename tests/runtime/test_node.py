@@ -1,7 +1,5 @@
 """Nodes on real sockets: what they send, what waits for the disk, and what stops them."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import threading

@@ -1,7 +1,5 @@
 """Actors are stored completely, and can be restored without their configuration."""
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

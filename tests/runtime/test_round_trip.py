@@ -1,12 +1,10 @@
 """A value means the same to the checker, the simulator and a real node, or all three reject it."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import msgspec
 import pytest
@@ -19,8 +17,6 @@ from quorate.runtime.round_trip import RoundTrip
 from quorate.workbench import Faults, check, round_trips, simulate
 from quorate.workbench.sim.trace_executor import Execution
 from support.runtime.fixtures import CLUSTER, FakeDisk
-
-T = TypeVar("T")
 
 
 class Command(msgspec.Struct, frozen=True):
@@ -45,7 +41,7 @@ class Level(enum.IntEnum):
     LOW = 1
 
 
-class Wrapped(Message, Generic[T], frozen=True):
+class Wrapped[T](Message, frozen=True):
     content: T
 
 

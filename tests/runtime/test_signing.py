@@ -1,7 +1,5 @@
 """Signatures and MACs are accepted only from the owner of the key, and only by their receivers."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import itertools

@@ -1,7 +1,5 @@
 """Transports on loopback: strangers are dropped and counted, without disturbing healthy peers."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """A group of nodes on real sockets and disks loses a node, which then returns."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The write-ahead log: synced records are recovered, and damage to them is never ignored."""
 
-from __future__ import annotations
-
 import errno
 import itertools
 import os

@@ -1,7 +1,5 @@
 """The layout of a segment: torn and damaged records are told apart wherever they lie."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import StorageError

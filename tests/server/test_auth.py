@@ -1,7 +1,5 @@
 """Credentials over time: revocation, replicas that lag, owners of leases, and root's token."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

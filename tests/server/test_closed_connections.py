@@ -1,7 +1,5 @@
 """A closed connection is released at once on every port, without the garbage collector."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

@@ -1,7 +1,5 @@
 """Which connection is evicted when there are too many."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import weakref

@@ -1,7 +1,5 @@
 """Before the login no request is decoded, and after it the work for one request is bounded."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 import tracemalloc

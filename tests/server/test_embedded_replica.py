@@ -1,7 +1,5 @@
 """Programs that start their own replicas, on real processes."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

@@ -3,8 +3,6 @@
 The server and the other hosts are stubs. `test_embedded_replica.py` runs real processes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno

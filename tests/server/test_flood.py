@@ -1,7 +1,5 @@
 """The short form of the flood with the fuzzer's corpus, on real processes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

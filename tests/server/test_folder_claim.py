@@ -3,8 +3,6 @@
 The test's process plays the other kernel: like that, it has a claim, but not the folder's lock.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import tempfile

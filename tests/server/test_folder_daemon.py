@@ -1,7 +1,5 @@
 """A folder instead of a cluster: programs on one machine need no server."""
 
-from __future__ import annotations
-
 import asyncio
 import ctypes
 import multiprocessing

@@ -1,7 +1,5 @@
 """The handler, without sockets: each request is admitted and submitted."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The log of a replica's process."""
 
-from __future__ import annotations
-
 import json
 import logging
 import sys

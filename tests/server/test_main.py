@@ -1,7 +1,5 @@
 """How a replica starts, and what it reports if it cannot."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import io

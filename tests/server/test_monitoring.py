@@ -1,7 +1,5 @@
 """The HTTP port of a replica: metrics, probes, and what strangers can do with it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

@@ -1,7 +1,5 @@
 """Client connections: invalid frames, and limits on what clients may cost."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from typing import Any

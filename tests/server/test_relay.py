@@ -1,7 +1,5 @@
 """Connections that a replica relays to the leader."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

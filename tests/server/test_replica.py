@@ -1,7 +1,5 @@
 """How a replica shares its open files, and what it says if it cannot start."""
 
-from __future__ import annotations
-
 import resource
 from pathlib import Path
 

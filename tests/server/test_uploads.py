@@ -1,7 +1,5 @@
 """The acknowledgements of a frame that is arriving, and the error if that takes too long."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

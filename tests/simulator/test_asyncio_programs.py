@@ -1,7 +1,5 @@
 """Ordinary asyncio programs behave as usual on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import logging

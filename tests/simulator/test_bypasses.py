@@ -1,7 +1,5 @@
 """What cannot be simulated is refused, or the run says that a program bypassed it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ctypes

@@ -1,7 +1,5 @@
 """Runs over many seeds repeat exactly, and failures are reported, shrunk and repeated."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import random
@@ -39,7 +37,7 @@ async def patient(world: World) -> int:
         try:
             async with asyncio.timeout(2):
                 answers += len(await world.host("client").run(ask, "server", 1))
-        except (OSError, TimeoutError):
+        except OSError, TimeoutError:
             pass
         await asyncio.sleep(1)
     return answers

@@ -1,7 +1,5 @@
 """Clocks and random numbers of simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -1,7 +1,5 @@
 """Disks of simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import os

@@ -1,7 +1,5 @@
 """Files of `open()` and `pathlib` suffer the faults of their host."""
 
-from __future__ import annotations
-
 import asyncio
 import gzip
 import os

@@ -1,7 +1,5 @@
 """A run is the same whether or not an earlier one has imported its modules."""
 
-from __future__ import annotations
-
 import importlib
 import logging
 import os

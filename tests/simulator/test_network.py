@@ -1,7 +1,5 @@
 """Connections between simulated hosts, and what links do to them."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import itertools

@@ -1,7 +1,5 @@
 """Processes and threads of simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import logging

@@ -1,7 +1,5 @@
 """A worker's file runs unchanged on simulated hosts, although its client names no store."""
 
-from __future__ import annotations
-
 import asyncio
 import runpy
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The same SQL runs on the connections of all drivers."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

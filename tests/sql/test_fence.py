@@ -1,7 +1,5 @@
 """The fence in a database: later holders keep out earlier ones, but only of the same lock."""
 
-from __future__ import annotations
-
 import sqlite3
 import threading
 from collections.abc import Iterator

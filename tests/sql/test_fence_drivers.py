@@ -1,7 +1,5 @@
 """The fence with every supported way to connect to a database."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import threading

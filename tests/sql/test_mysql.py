@@ -8,8 +8,6 @@ compared with the server. After an intended change, record them again:
     QUORATE_SEEDS=1 .venv/bin/python -m pytest --rewrite tests/sql/test_mysql.py
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Quorate's own connections have the application's role and TLS settings, or are refused."""
 
-from __future__ import annotations
-
 import contextlib
 import ssl
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """A coordinator and a relay accept the same kinds of database, and reject the same mistakes."""
 
-from __future__ import annotations
-
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The status records, and the metrics that are made of them."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Marks that apply to some cases of a parametrized test."""
 
-from __future__ import annotations
-
 import pytest
 
 

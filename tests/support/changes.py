@@ -1,7 +1,5 @@
 """The tests that `make check` runs: those of the files that differ from the branch `main`."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Opens the dashboard in a browser, and retires the store that it shows."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Small programs for simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections.abc import Callable

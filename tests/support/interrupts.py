@@ -1,7 +1,5 @@
 """Raises an exception at each point of a function in turn, as a signal handler could."""
 
-from __future__ import annotations
-
 import gc
 import itertools
 import opcode

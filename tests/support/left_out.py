@@ -1,7 +1,5 @@
 """The plugin that leaves out tests whose prerequisites are missing, and forbids other skips."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Generator
 

@@ -1,7 +1,5 @@
 """Pinned counts: a number that moves fails its test with the difference explained."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

@@ -5,8 +5,6 @@ the machine lacks it, that raises `Missing`, and `support.left_out` leaves the t
 must itself ask for whatever its child processes need.
 """
 
-from __future__ import annotations
-
 import functools
 import glob
 import os

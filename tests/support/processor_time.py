@@ -5,8 +5,6 @@ processes, but not daemons that have left their parent. The first user of a shar
 its start.
 """
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import os
@@ -56,7 +54,7 @@ class ProcessorTimes:
             self._used_s = seconds_of_tree(os.getpid())
 
     @pytest.hookimpl(wrapper=True)
-    def pytest_runtest_teardown(self, item: pytest.Item) -> Generator[None, None, None]:
+    def pytest_runtest_teardown(self, item: pytest.Item) -> Generator[None]:
         try:
             return (yield)
         finally:

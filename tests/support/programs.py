@@ -1,7 +1,5 @@
 """Programs that a user starts in a terminal and stops with Ctrl-C, on any operating system."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

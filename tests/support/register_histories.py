@@ -4,8 +4,6 @@ Each result comes from a dict, to which the operation is applied at one moment a
 before its return. Nothing here uses a model or the checker.
 """
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Imitates a machine that has just woken from sleep."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager
 from unittest import mock
 

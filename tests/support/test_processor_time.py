@@ -1,7 +1,5 @@
 """The report of expensive tests."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

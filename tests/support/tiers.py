@@ -3,8 +3,6 @@
 A test is in the quick tier unless it is marked `slow` or `external`.
 """
 
-from __future__ import annotations
-
 import enum
 import re
 from collections.abc import Generator

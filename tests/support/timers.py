@@ -1,7 +1,5 @@
 """Counts the timers of an object, to show that they do not accumulate."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Runs a test of a single object with timers, at once and without depending on the machine."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Coroutine
 from typing import Any

@@ -1,26 +1,22 @@
 """Waits that do not depend on the speed of the machine."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 HANG_S = 120.0
 """After this long, a test counts as hung. It is the timeout of calls and waits that must succeed,
 and the ttl of leases that must not end."""
 POLL_S = 0.05
 
-T = TypeVar("T")
-
 
 class StillFalse(AssertionError):
     """A condition has not become true in time."""
 
 
-def wait_until(condition: Callable[[], T | None], limit_s: float = HANG_S) -> T:
+def wait_until[T](condition: Callable[[], T | None], limit_s: float = HANG_S) -> T:
     """Call a function until it returns something true, and return that. Raises StillFalse."""
     deadline = time.monotonic() + limit_s
     while not (result := condition()):

@@ -1,7 +1,5 @@
 """The audit log, on real processes and in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import http.client

@@ -4,8 +4,6 @@ Unlike processor time, this number is the same on every machine. If a change mak
 dearer on purpose, or much cheaper, pin the new number.
 """
 
-from __future__ import annotations
-
 import asyncio
 import zlib
 from collections.abc import Awaitable, Callable

@@ -1,7 +1,5 @@
 """Three replicas as real processes lose no acknowledged write."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

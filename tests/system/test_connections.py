@@ -1,7 +1,5 @@
 """How clients reach the leader, and what they do if they cannot. On simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from functools import partial

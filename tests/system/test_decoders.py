@@ -3,8 +3,6 @@
 Checksums and MACs would stop nearly all damage, so the content behind them is fuzzed, too.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import hashlib

@@ -1,7 +1,5 @@
 """The operator's worst day, by the guides' commands, while a program keeps running."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A program tells failures apart by class, and knows whether trying again can help."""
 
-from __future__ import annotations
-
 import pickle
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """No message of a faulty PBFT replica causes unbounded work, or stops the cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns.extremes import STORM_MESSAGES, scenario

@@ -1,7 +1,5 @@
 """Idle, slow and hostile connections to real replicas: memory is bounded, and clients go on."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import re

@@ -1,7 +1,5 @@
 """Reads of an object in a folder, on real processes, while the server or the folder fails."""
 
-from __future__ import annotations
-
 import bisect
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """A store whose disks fill up stops growing, and space can still be freed. On simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

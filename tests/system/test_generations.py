@@ -1,7 +1,5 @@
 """A cluster that is restored under its own name, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import threading

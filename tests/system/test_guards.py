@@ -4,8 +4,6 @@ Both halves are necessary. A test that only patches a guard out and expects a vi
 when the guard has been deleted from the source.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns import guards, job_guards, lock_guards, pbft_guards, shard_guards

@@ -1,7 +1,5 @@
 """The remedies for slowness do no harm to a store that is imperfect but healthy."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from unittest import mock

@@ -1,7 +1,5 @@
 """Each limit on input, with input just below it and far above it, under caps on memory and time."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import subprocess

@@ -1,7 +1,5 @@
 """A live cluster is linearizable for concurrent clients while its replicas fail."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

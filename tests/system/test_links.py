@@ -1,7 +1,5 @@
 """Root follows no link that another user has left among data, backups or certificates."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections.abc import Callable

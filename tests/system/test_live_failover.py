@@ -1,7 +1,5 @@
 """Real replicas replace a leader that is stopped, killed or slow, without an election timeout."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Real replicas keep their promises under faults, and the test notices when they do not."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from dataclasses import replace

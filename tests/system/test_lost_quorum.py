@@ -1,7 +1,5 @@
 """The error of a cluster of real processes that has lost its quorum."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Members are added, removed and replaced, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

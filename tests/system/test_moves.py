@@ -1,7 +1,5 @@
 """A cluster or one of its replicas moves to other disks: on simulated hosts, and as processes."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import shutil

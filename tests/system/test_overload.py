@@ -1,7 +1,5 @@
 """An overload ends when its cause ends, and costs no lock. Replicas' work takes virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import random

@@ -1,7 +1,5 @@
 """A cluster whose certificates come from openssl, as "Use your own CA" in the guide has it."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """One faulty replica, or one client, cannot slow down, stop or fill up a Byzantine cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import time

@@ -1,7 +1,5 @@
 """A write that a Byzantine cluster has rejected stays rejected, although its signature is valid."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """A PBFT replica on an empty or copied disk abstains, and then votes without an operator's help."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import shutil

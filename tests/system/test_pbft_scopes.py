@@ -1,7 +1,5 @@
 """A signature is valid in one store only, although a rehearsal on copies has production's keys."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import Any

@@ -1,7 +1,5 @@
 """All that the guide lists as not supported by a Byzantine cluster raises Unsupported."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Callable

@@ -1,12 +1,10 @@
 """Users and rights in a Byzantine cluster, where a replica must not be able to act as a client."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from unittest import mock
 
 import pytest
@@ -24,10 +22,8 @@ from support.simulator import World, run_seed
 from support.system.liars import operations
 from support.system.simulated_pbft import NAMES, Liar, SimulatedCluster
 
-T = TypeVar("T")
 
-
-def in_cluster(
+def in_cluster[T](
     work: Callable[[SimulatedCluster, AsyncClient], Awaitable[T]], liar: Liar | None = None
 ) -> T:
     """Run `work` with root's client. The liar is the first primary."""

@@ -1,7 +1,5 @@
 """A Byzantine cluster's store is created once, and never mixed with another."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Each permission against each kind of resource, with real clients under Paxos and PBFT."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable

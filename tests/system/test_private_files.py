@@ -1,7 +1,5 @@
 """What holds or serves the store's data is private under umask 0, in a directory open to all."""
 
-from __future__ import annotations
-
 import os
 import stat
 import subprocess

@@ -1,7 +1,5 @@
 """Quotas with real clients, under both protocols: on simulated hosts, and as processes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -3,8 +3,6 @@
 These tests run in virtual time, in which every link has a round trip of 1 ms.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections import Counter

@@ -1,7 +1,5 @@
 """Clusters that are copied, moved or restored from backups, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine
 from typing import Any

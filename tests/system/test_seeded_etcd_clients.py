@@ -1,7 +1,5 @@
 """Clients of etcd's API and native ones share keys under faults, and see one history."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from functools import partial

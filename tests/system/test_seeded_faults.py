@@ -1,7 +1,5 @@
 """The shipped service keeps its promises, and clients make progress, under seeds of faults."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

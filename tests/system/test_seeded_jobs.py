@@ -1,7 +1,5 @@
 """Scheduled jobs keep their promises under deployments and faults."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

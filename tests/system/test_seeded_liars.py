@@ -1,7 +1,5 @@
 """The shipped service on PBFT keeps its promises, whatever one replica does."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

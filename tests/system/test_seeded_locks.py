@@ -1,7 +1,5 @@
 """Fenced writes and shared locks keep their promises under faults, on each kind of store."""
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns.seeded_locks import STORES, fenced_writes, readers_and_writers

@@ -1,7 +1,5 @@
 """A release returns before it is durable, but is ordered, and is resent if a crash loses it."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 

@@ -1,7 +1,5 @@
 """The settings of a replica: that they are validated, documented, and take effect."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import json

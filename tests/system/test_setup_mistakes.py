@@ -1,7 +1,5 @@
 """No mistake in the set-up is silent, however the jobs are started."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """The service on slow disks, slow name servers and narrow links. On simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from pathlib import Path

@@ -3,8 +3,6 @@
 In virtual time. A healthy write takes about 4 ms, and a slow leader is noticed within 8 s.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import AsyncIterator, Callable

@@ -1,7 +1,5 @@
 """A client tells a slow link or a stalled leader from one that has failed. In virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The search for leaks notices them, and does not take a warm-up or a snapshot for one."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable
 from pathlib import Path

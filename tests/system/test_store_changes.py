@@ -1,7 +1,5 @@
 """A client keeps running while its cluster comes back with another store."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from dataclasses import dataclass

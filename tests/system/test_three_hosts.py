@@ -1,7 +1,5 @@
 """From nothing to a lock on three hosts, by the guide's commands, and what the network sees."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """TLS on both kinds of link: who is let in, what the errors say, and renewal."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

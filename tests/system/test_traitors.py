@@ -1,7 +1,5 @@
 """One of four replicas is a traitor. The others still appear to users as one linearizable store."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from pathlib import Path

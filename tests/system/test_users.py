@@ -1,7 +1,5 @@
 """Users with real clients: recipes under partial rights, revocation under faults, and the guide."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import random
@@ -202,7 +200,7 @@ async def test_under_faults_a_token_works_from_its_creation_to_its_revocation(wo
         while True:
             try:
                 await client.put(key, "v")
-            except (quorate.OutcomeUnknown, quorate.Unavailable):
+            except quorate.OutcomeUnknown, quorate.Unavailable:
                 await asyncio.sleep(0.01)
             except Unauthenticated:
                 return

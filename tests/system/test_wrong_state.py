@@ -1,7 +1,5 @@
 """A replica whose state is wrong does not serve, on simulated hosts and on real processes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """Replicas are started on the wrong volumes: by seeds, and as real processes."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import shutil

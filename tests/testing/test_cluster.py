@@ -1,7 +1,5 @@
 """The cluster of `quorate_cluster`: its replicas can be paused, killed and cut off."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

@@ -12,8 +12,6 @@ from quorate.recipes.codec import leaves
 
 # The annotations are strings, so that they are resolved when the classes are first used.
 PROGRAM = """
-from __future__ import annotations
-
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime

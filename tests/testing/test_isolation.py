@@ -1,7 +1,5 @@
 """Temporary stores, and the ways in which pytest and unittest give one to each test."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import queue

@@ -1,7 +1,5 @@
 """The runs that a unit test builds for a job's function."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from datetime import datetime

@@ -5,8 +5,6 @@ A process with more permissions, such as root, would then move or delete files e
 user's behalf. So each operation opens one directory after another, and works relative to the last.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,7 +1,5 @@
 """Whether this process runs in a container, and whether it was deployed there or is being tried."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

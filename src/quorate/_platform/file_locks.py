@@ -1,7 +1,5 @@
 """Locks on files, which the system releases when their process ends. All may raise OSError."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

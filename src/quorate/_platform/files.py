@@ -4,8 +4,6 @@ On Windows, a file that was opened here can be renamed and deleted while it is o
 It cannot be replaced by another.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import mmap

@@ -4,8 +4,6 @@ On Unix, these are Unix sockets. On Windows, they are those of `loopback_sockets
 raises OSError if nothing listens at the path, or if it cannot listen there.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import socket

@@ -10,8 +10,6 @@ port of a dead listener learns a secret that nobody accepts any more, and lacks 
 This module also runs on Unix, where it is tested.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import hmac

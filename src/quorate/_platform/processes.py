@@ -1,7 +1,5 @@
 """Starts, detaches, pauses and stops processes, and knows their user and their limits."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

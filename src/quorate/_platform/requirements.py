@@ -1,7 +1,5 @@
 """The error for the few features that need Unix."""
 
-from __future__ import annotations
-
 import sys
 
 from quorate.errors import UsageError

@@ -1,7 +1,5 @@
 """What a server needs from the system: an event loop, its ports, and the end of its parent."""
 
-from __future__ import annotations
-
 import asyncio
 import selectors
 import socket

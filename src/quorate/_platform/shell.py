@@ -1,7 +1,5 @@
 """Commands for the user to copy into a POSIX shell or, on Windows, into PowerShell."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import sys

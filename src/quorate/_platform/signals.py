@@ -1,7 +1,5 @@
 """The signals that ask a process to stop, and how a waiting process receives them."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import sys

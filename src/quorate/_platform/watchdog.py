@@ -6,8 +6,6 @@ starts quickly. A command without a terminal joins the watchdog's process group,
 covered from the moment it starts.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import queue

@@ -4,8 +4,6 @@ Only the other modules of this package use them, and only on Windows. Each raise
 """
 # mypy: disable-error-code="attr-defined"
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import errno

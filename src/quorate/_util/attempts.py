@@ -7,21 +7,17 @@ Source: RFC 8305 (Happy Eyeballs), section 5. asyncio and aiohappyeyeballs race 
 connections, whereas these attempts may include TLS, a login and a relay.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine, Hashable
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from quorate._util.tasks import spawn_detached
-
-Connection = TypeVar("Connection")
 
 STAGGER_S = 0.25
 """For how long an attempt runs alone before the next one starts, as RFC 8305 recommends."""
 
 
-class Attempts(Generic[Connection]):
+class Attempts[Connection]:
     """At most one attempt for each destination. An attempt that fails returns None.
 
     Args:

@@ -1,7 +1,5 @@
 """A monotonic clock that keeps running while the machine is suspended, and the time of day."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from datetime import UTC, datetime

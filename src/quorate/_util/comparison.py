@@ -9,8 +9,6 @@ A mapping whose order of insertion is invisible says so with a method `_unordere
 returns its entries as a dict.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Iterable
 from datetime import datetime, time, timezone
@@ -93,7 +91,7 @@ def _in_instances(one: Any, other: Any, allows_float: bool) -> Difference | None
 def _in_items(one: Any, other: Any, allows_float: bool) -> Difference | None:
     if len(one) != len(other):
         return Difference(one, other)
-    if all(map(is_, one, other)):
+    if all(map(is_, one, other, strict=False)):
         return None
     for index, (mine, theirs) in enumerate(zip(one, other, strict=True)):
         if mine is not theirs and (found := first_difference(mine, theirs, allows_float)):

@@ -1,22 +1,17 @@
 """Interrupts a computation on untrusted data once it has used too much CPU time."""
 
-from __future__ import annotations
-
 import inspect
 import sys
 import time
 from collections.abc import Callable
 from types import FrameType
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
 class CpuLimitExceeded(BaseException):
     """The computation was interrupted. Its own `except Exception` clauses cannot hide that."""
 
 
-def call_with_cpu_limit(work: Callable[[], T], limit_s: float) -> T:
+def call_with_cpu_limit[T](work: Callable[[], T], limit_s: float) -> T:
     """Call `work`, and raise CpuLimitExceeded in it once this thread has computed for `limit_s`.
 
     The limit is checked whenever a Python function is called, which makes such calls a few times

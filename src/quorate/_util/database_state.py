@@ -1,7 +1,5 @@
 """Reads the state of a database connection from its driver, without sending anything."""
 
-from __future__ import annotations
-
 from typing import Any
 
 MYSQL_IN_TRANSACTION = 1

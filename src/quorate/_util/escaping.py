@@ -5,8 +5,6 @@ are, their control characters could clear an administrator's screen, set the cli
 lines of a log. So every character that is not printable is shown as in a Python literal.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import re

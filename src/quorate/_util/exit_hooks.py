@@ -1,7 +1,5 @@
 """Runs a callback when the program exits, while its thread and process pools still work."""
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import threading

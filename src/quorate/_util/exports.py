@@ -1,7 +1,5 @@
 """The public names of a package: their import on first use, and their form in tracebacks."""
 
-from __future__ import annotations
-
 import importlib
 import sys
 

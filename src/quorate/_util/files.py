@@ -5,8 +5,6 @@ symbolic link to /etc/shadow, and root would read or overwrite that file on the 
 when these functions run as root, they follow only symbolic links that root owns.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -5,8 +5,6 @@ this module. If a handler were registered only with the first lock, it would rel
 an earlier handler of the program had yet to save the data that the lock protects.
 """
 
-from __future__ import annotations
-
 import atexit
 import sys
 

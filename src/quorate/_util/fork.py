@@ -9,13 +9,8 @@ one. So an object that owns such a resource does one of two things:
 - It keeps the resource in a `PerProcess`, which gives each process its own.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 # The tests' simulator replaces `os.getpid`. Simulated processes are not forks of each other, so
 # this module must see the real id, and keeps the real function.
@@ -61,7 +56,7 @@ if hasattr(os, "register_at_fork"):  # Windows cannot fork
     os.register_at_fork(after_in_child=this_process)
 
 
-class PerProcess(Generic[T]):
+class PerProcess[T]:
     """A value of which each process has its own, as each thread has with `threading.local`.
 
     A forked child never sees its parent's value, but keeps it alive: if the value were

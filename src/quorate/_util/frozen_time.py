@@ -1,7 +1,5 @@
 """Handles the classes with which freezegun replaces `date` and `datetime` during a test."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

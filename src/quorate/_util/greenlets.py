@@ -5,8 +5,6 @@ thread. A program may patch at any time, so call `is_patched` each time. All oth
 gevent, except for `reject_eventlet`.
 """
 
-from __future__ import annotations
-
 import functools
 import os
 import sys

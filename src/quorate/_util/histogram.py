@@ -1,7 +1,5 @@
 """Counts of durations in buckets, cheap enough to keep for each fsync."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 
 BOUNDS_S = tuple(0.00025 * 2**power for power in range(18))

@@ -4,8 +4,6 @@ An operator who passes a database dump by mistake should get an error at once. W
 process would load the whole file, or overflow its stack in a parser that recurses.
 """
 
-from __future__ import annotations
-
 import errno
 import io
 import os

@@ -4,8 +4,6 @@ An interrupt is an exception that a signal handler raises, such as Celery's soft
 have any class, so an `except` clause that retries or translates errors may catch one by accident.
 """
 
-from __future__ import annotations
-
 import inspect
 import signal
 import sys

@@ -74,7 +74,7 @@ def annotations_of(
 
 
 def reveal_types_within(annotation: Any) -> None:
-    """Let a library that evaluates annotations itself see the hidden types of all classes in one."""
+    """Reveal the hidden types of each class in a type, for a library that evaluates them."""
     pending, seen = [annotation], {}
     while pending:
         if id(part := pending.pop()) in seen:

@@ -6,8 +6,6 @@ which fewer requests are the remedy, or something else, such as a disk.
 See docs/design/clients-and-failover.md#the-backlog-stays-in-the-client.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

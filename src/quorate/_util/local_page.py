@@ -1,7 +1,5 @@
 """The rules for a page that is served on the loopback interface, and a way to open it."""
 
-from __future__ import annotations
-
 import contextlib
 import html
 import tempfile

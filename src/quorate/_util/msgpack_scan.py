@@ -5,8 +5,6 @@ The cost of decoding depends on the number of elements, and not on the number of
 second and 200 MB. msgspec has no limit for that, so large untrusted values are scanned first.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from quorate.errors import BadMessage

@@ -13,8 +13,6 @@ the time that a client command takes. Its older releases fail with newer release
 module uses only what click documents, so that it works with the version that an application has.
 """
 
-from __future__ import annotations
-
 import inspect
 import os
 from collections.abc import Callable

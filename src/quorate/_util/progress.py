@@ -1,7 +1,5 @@
 """The progress of long operations. `progress_display` shows it on a terminal."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -1,19 +1,16 @@
 """Shows progress on stderr: a bar if the total is known, and otherwise one line of text."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from typing import TextIO, TypeVar
+from typing import TextIO
 
 from quorate._util.escaping import escaped, unescaped
 from quorate._util.progress import OnProgress, progress_lines
 from quorate._util.terminal import width
 
 PROGRESS_AFTER_S = 2.0
-T = TypeVar("T")
 
 
 @contextmanager
@@ -77,7 +74,7 @@ def ticker() -> Iterator[Ticker | None]:
         shown.close()
 
 
-def progress(results: Iterable[T], label: Callable[[T], str]) -> Iterator[T]:
+def progress[T](results: Iterable[T], label: Callable[[T], str]) -> Iterator[T]:
     """Pass results on as they come, and show the label of the latest one on stderr."""
     with ticker() as tick:
         for result in results:

@@ -1,7 +1,5 @@
 """Keeps secrets out of logs and tracebacks."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 SECRET_FIELDS = frozenset(

@@ -17,8 +17,6 @@ client down. The `Scheduler` hands out the turns:
   does not count towards that share, and `_LoginQueue` serves those first that can still succeed.
 """
 
-from __future__ import annotations
-
 import abc
 import asyncio
 import math

@@ -1,16 +1,12 @@
 """Background tasks that belong to an object, and the event loop that they need."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Coroutine
 from contextvars import Context
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate.errors import UsageError
-
-T = TypeVar("T")
 
 
 class TaskSet:
@@ -40,7 +36,7 @@ class TaskSet:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
-def allow_collection(task: asyncio.Task[T]) -> asyncio.Task[T]:
+def allow_collection[T](task: asyncio.Task[T]) -> asyncio.Task[T]:
     """Let a pending task be garbage-collected without a warning, and return the task.
 
     This is for the tasks of a client, which a program may drop without closing it.
@@ -49,7 +45,7 @@ def allow_collection(task: asyncio.Task[T]) -> asyncio.Task[T]:
     return task
 
 
-def spawn_detached(work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+def spawn_detached[T](work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
     """Start a background task of a client, which must not keep that client alive.
 
     The task has an empty context, because the caller's context variables may refer to the client.

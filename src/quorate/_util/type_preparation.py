@@ -8,20 +8,16 @@ SIGSEGV. Building a decoder on import is no remedy, because threads also import 
 So each type that is given to msgspec passes through `prepared`. A test in `tests/meta` checks that.
 """
 
-from __future__ import annotations
-
 import _thread
 import functools
 import os
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
 from quorate._util.fork import PerProcess
 from quorate._util.introspection import reveal_types_within
-
-T = TypeVar("T")
 
 REMEMBERED_TYPES_MAX = 1024
 """A program may create classes without end. A type that was forgotten is just prepared again."""
@@ -29,7 +25,7 @@ REMEMBERED_TYPES_MAX = 1024
 _mutexes = PerProcess[Any]()
 
 
-def prepared(annotation: T) -> T:
+def prepared[T](annotation: T) -> T:
     """Return a type once msgspec has finished its tables, and those of all types within it.
 
     Raises TypeError if msgspec does not support the type.
@@ -41,7 +37,7 @@ def prepared(annotation: T) -> T:
     return _prepare(annotation)
 
 
-def _prepare(annotation: T) -> T:
+def _prepare[T](annotation: T) -> T:
     # All types share one mutex, because two different types can contain the same class.
     # A thread may wait here in the middle of an import. That cannot deadlock, because the holder
     # only evaluates annotations, and imports no module that prepares a type.

@@ -7,19 +7,16 @@ the only reference to the result until the block has ended. A weak reference rep
 See docs/design/clients-and-failover.md#an-interrupt-is-safe-at-any-point.
 """
 
-from __future__ import annotations
-
 import functools
 import opcode
 import sys
 import weakref
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from quorate._util.fork import this_process
 
 Exit = Callable[..., None]
-E = TypeVar("E", bound=Exit)
 
 _LOOKUP_OPCODE = opcode.opmap["LOAD_SPECIAL"]
 """The instruction with which a `with` statement looks up `__exit__`."""
@@ -85,7 +82,7 @@ class _GuardedExit:
         return statement.new_exit(method)
 
 
-def guarded_exit(method: E) -> E:
+def guarded_exit[E: Exit](method: E) -> E:
     """Decorate `__exit__`, so that `__enter__` of the same class can use `calling_statement`."""
     return cast("E", _GuardedExit(method))
 

@@ -1,7 +1,5 @@
 """Builds the table that `quorate status` shows, for each kind of store."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 

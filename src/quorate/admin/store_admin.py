@@ -5,12 +5,10 @@ method imports its procedure itself: `quorate status` must start quickly, and mu
 libraries of the other kinds.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.admin import status
@@ -41,10 +39,9 @@ if TYPE_CHECKING:
     from quorate.store.state.backup_file import BackupInfo
 
 RETRY_S = 0.5
-T = TypeVar("T", bound=StoreTarget)
 
 
-class StoreAdmin(Generic[T]):
+class StoreAdmin[T: StoreTarget]:
     """What an operator can do with one store. A method raises Unsupported unless a kind has it.
 
     Attributes:

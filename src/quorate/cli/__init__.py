@@ -20,8 +20,6 @@ Scripts treat 0 and 1 as results, so a failure of the command itself must never 
 Read `commands` first.
 """
 
-from __future__ import annotations
-
 import contextlib
 import difflib
 import errno

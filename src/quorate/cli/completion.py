@@ -7,8 +7,6 @@ The scripts of click need the whole tree of commands, and importing all of them 
 key press. So only the command on the line is loaded, and click parses and completes its arguments.
 """
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 import click

@@ -1,7 +1,5 @@
 """Ends a command when a function in the user's own file does not return."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import sys

@@ -1,7 +1,5 @@
 """The help texts of `quorate` itself and of its groups. click generates each command's help."""
 
-from __future__ import annotations
-
 from quorate._util import terminal
 from quorate.cli.commands import FEATURED, GROUPS, SECTIONS, all_commands, format_examples
 

@@ -1,7 +1,5 @@
 """The standard streams of a command, which may be closed, full, or in any encoding."""
 
-from __future__ import annotations
-
 import codecs
 import contextlib
 import io

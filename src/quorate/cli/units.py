@@ -1,7 +1,5 @@
 """Options that take a duration, such as 90s, or a size, such as 2GiB."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Rejects assignments to the handle of a replicated object or state machine, and its pickling."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar, NoReturn, Self
 
 from quorate.errors import InvalidType

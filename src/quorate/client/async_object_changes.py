@@ -1,9 +1,7 @@
 """The changes of a replicated object, for the asyncio client."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
-from typing import TYPE_CHECKING, Self, TypeVar
+from typing import TYPE_CHECKING, Self
 
 from quorate.recipes.objects.object_change import ObjectChange
 
@@ -12,10 +10,8 @@ if TYPE_CHECKING:
     from quorate.recipes.objects.object_copy import ObjectCopy
     from quorate.recipes.state_machines.handle import CopyHandle
 
-T = TypeVar("T")
 
-
-class AsyncObjectChanges(AsyncIterator[ObjectChange[T]]):
+class AsyncObjectChanges[T](AsyncIterator[ObjectChange[T]]):
     """The state of a replicated object and then its changes, for an `async for` loop or `anext`.
 
     Created by `AsyncReplicated.changes`.

@@ -3,8 +3,6 @@
 Nothing runs, and the code of objects is not loaded, until a write reports that space is low.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

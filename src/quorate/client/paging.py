@@ -1,7 +1,5 @@
 """Reads a range of any length, page by page, as one snapshot."""
 
-from __future__ import annotations
-
 import contextlib
 
 from msgspec.structs import replace

@@ -1,19 +1,15 @@
 """Explains what to pass to a method that has no `timeout`, although most other methods do."""
 
-from __future__ import annotations
-
 import functools
 import inspect
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from quorate._util.introspection import signature_of
 from quorate.errors import InvalidType
 
-F = TypeVar("F", bound=Callable[..., Any])
 
-
-def rejects_timeout(method: F) -> F:
+def rejects_timeout[F: Callable[..., Any]](method: F) -> F:
     """Decorate a method with a `wait` parameter, so that the error for `timeout=` names it."""
     message = f"{method.__name__}() has no argument 'timeout'; pass wait= to limit the waiting time"
     if "ttl" in signature_of(method).parameters:
@@ -29,4 +25,6 @@ def rejects_timeout(method: F) -> F:
             error.__traceback__ = error.__traceback__ and error.__traceback__.tb_next
             raise
 
-    return cast("F", inspect.markcoroutinefunction(call) if inspect.iscoroutinefunction(method) else call)
+    return cast(
+        "F", inspect.markcoroutinefunction(call) if inspect.iscoroutinefunction(method) else call
+    )

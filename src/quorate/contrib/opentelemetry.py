@@ -1,7 +1,5 @@
 """OpenTelemetry spans and metrics for jobs and outbox messages. Needs the extra `opentelemetry`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

@@ -3,8 +3,6 @@
 Based on the I/O automata of Lynch, Distributed Algorithms (1996), chapter 8.
 """
 
-from __future__ import annotations
-
 import inspect
 import linecache
 import types
@@ -30,7 +28,7 @@ from quorate.kernel.effects import (
 from quorate.kernel.events import At, Choice, Event, InstanceOutput, Receive, Start, Timeout
 from quorate.kernel.handler_coverage import HandlerTable, noted
 from quorate.kernel.maps import delta_between, track
-from quorate.kernel.signatures import Authenticated, C, Signed
+from quorate.kernel.signatures import Authenticated, Signed
 from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mutable
 
 
@@ -197,7 +195,7 @@ class Context(msgspec.Struct, eq=False, gc=False):
         if not condition:
             raise ProtocolBug(f"invariant violated: {invariant}")
 
-    def sign(self, content: C) -> Signed[C]:
+    def sign[C: Message](self, content: C) -> Signed[C]:
         """Sign a message, so that anyone can verify and relay it.
 
         Args:
@@ -208,7 +206,9 @@ class Context(msgspec.Struct, eq=False, gc=False):
         """
         return Signed(self.me, content)
 
-    def authenticate(self, content: C, receivers: tuple[NodeId, ...]) -> Authenticated[C]:
+    def authenticate[C: Message](
+        self, content: C, receivers: tuple[NodeId, ...]
+    ) -> Authenticated[C]:
         """Attach one message authentication code (MAC) for each receiver to a message.
 
         Only these receivers can verify who sent the message, whereas anyone can verify a signature.

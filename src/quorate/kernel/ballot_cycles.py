@@ -5,8 +5,6 @@ differ only by a constant added to every round behave alike, and a run from one 
 repeated infinitely. A round of 0 means that there is no round yet, so it is never changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

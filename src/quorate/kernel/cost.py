@@ -17,8 +17,6 @@ The function's docstring says when the run ends. The formulas that are shown to 
 the function's source code.
 """
 
-from __future__ import annotations
-
 import ast
 import inspect
 import textwrap

@@ -1,7 +1,5 @@
 """Effects: the values that a step returns to describe everything that the actor does."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

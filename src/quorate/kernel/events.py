@@ -3,8 +3,6 @@
 Anything that can differ between two runs reaches an actor as an event.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Formats values for reports and diagrams, in the way that a person would write them."""
 
-from __future__ import annotations
-
 import enum
 from typing import Any
 

@@ -5,8 +5,6 @@ called, or a message may have reached nobody. Each kind is noted only once, so t
 to measure.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, ClassVar
 

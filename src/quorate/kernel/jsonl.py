@@ -1,7 +1,5 @@
 """Lines of JSON. Infinity and NaN, which JSON lacks, are written as objects: {"$float": "inf"}."""
 
-from __future__ import annotations
-
 import json
 import math
 from typing import Any

@@ -1,7 +1,5 @@
 """The persistent map that actors keep their collections in."""
 
-from __future__ import annotations
-
 from collections.abc import (
     Collection,
     Hashable,
@@ -12,14 +10,11 @@ from collections.abc import (
     Mapping,
     ValuesView,
 )
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 
 from quorate.kernel.ordering import in_order
-
-K = TypeVar("K", bound=Hashable)
-V = TypeVar("V")
 
 
 class Delta(msgspec.Struct, frozen=True, gc=False):
@@ -33,7 +28,7 @@ TOUCHED_MAX = 256  # beyond so many touched keys, a delta compares the whole map
 COPIED_MAX = 64  # a dict of so many entries is copied faster than its changes are noted
 
 
-class Map(Generic[K, V]):
+class Map[K: Hashable, V]:
     """An immutable mapping for the fields of actors and messages.
 
     `put`, `update` and `drop` return a new map and leave this one as it was. They take constant
@@ -267,7 +262,7 @@ class Map(Generic[K, V]):
         return self._entries.get(key, _ABSENT)
 
 
-class _Superseded(Map[K, V]):
+class _Superseded[K: Hashable, V](Map[K, V]):
     """A large map whose dict now belongs to a later map. It keeps only an undo record."""
 
     __slots__ = ()
@@ -302,12 +297,12 @@ class _Superseded(Map[K, V]):
         return owner._lookup(key)
 
 
-def track(value: Map[K, V]) -> None:
+def track[K: Hashable, V](value: Map[K, V]) -> None:
     """Note that a map is on disk, so that maps made from it remember which keys they touch."""
     value._since = ()
 
 
-def delta_between(before: Map[K, V], after: Map[K, V]) -> Delta:
+def delta_between[K: Hashable, V](before: Map[K, V], after: Map[K, V]) -> Delta:
     """Return what differs between two maps. Compares only the touched keys if they are known."""
     since = after._since
     new = after._entries

@@ -9,8 +9,6 @@ Crash      A crash loses timers, choices and all state that is not durable. It m
            number of the latest writes that are not on disk yet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A total order on the values in actors' states. The order is the same in every process."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Collection
 from operator import lt
@@ -23,7 +21,7 @@ def in_order(values: Collection[Any]) -> list[Any]:
         # that contain sets. It then leaves incomparable values in the order in which they came.
         if len(ordered) < 2 or type(ordered[0]) in _TOTALLY_ORDERED:
             return ordered
-        if all(map(lt, ordered, ordered[1:])):
+        if all(map(lt, ordered, ordered[1:], strict=False)):
             return ordered
     except TypeError:
         pass

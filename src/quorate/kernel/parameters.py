@@ -1,7 +1,5 @@
 """Converts settings from the text that people type to values, and checks their ranges."""
 
-from __future__ import annotations
-
 import enum
 import typing
 from ast import literal_eval

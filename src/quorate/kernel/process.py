@@ -1,7 +1,5 @@
 """Processes: roles that share a node and crash together."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, Self
 

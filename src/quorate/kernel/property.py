@@ -5,19 +5,15 @@ A property that depends on the order of outputs across different nodes needs an 
 Source: Alpern and Schneider, Defining Liveness, Information Processing Letters 21(4) 1985.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Awaitable, Callable, Hashable, Iterator, Mapping
-from typing import Self, TypeVar
+from typing import Self
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel.actor import Actor
 from quorate.kernel.values import NodeId, Output
-
-A = TypeVar("A")
 
 
 class Kind(enum.Enum):
@@ -71,7 +67,7 @@ class GlobalState(msgspec.Struct, frozen=True, gc=False):
     actors: Mapping[NodeId, Actor | Observer]
     emitted: tuple[tuple[NodeId, Output], ...]
 
-    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
+    def outputs[A](self, cls: type[A]) -> list[tuple[NodeId, A]]:
         """Select the outputs of one type.
 
         Args:
@@ -82,7 +78,7 @@ class GlobalState(msgspec.Struct, frozen=True, gc=False):
         """
         return [emitted for emitted in self.emitted if isinstance(emitted[1], cls)]  # type: ignore[misc]
 
-    def roles(self, cls: type[A]) -> Iterator[A]:
+    def roles[A](self, cls: type[A]) -> Iterator[A]:
         """Select the actors of one type.
 
         Args:

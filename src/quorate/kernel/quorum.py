@@ -4,8 +4,6 @@ Sources: Gifford, Weighted Voting for Replicated Data, SOSP 1979; Cheung, Ammar 
 Protocol, 1992; Howard, Malkhi and Spiegelman, Flexible Paxos, OPODIS 2016; Castro and Liskov 2002.
 """
 
-from __future__ import annotations
-
 import enum
 from itertools import combinations
 from typing import Any

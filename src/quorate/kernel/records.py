@@ -5,8 +5,6 @@ If a record were overlooked, a signature inside it would not be verified, and th
 reduction would not rename the nodes that it mentions.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 from typing import Any

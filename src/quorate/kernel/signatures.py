@@ -14,18 +14,12 @@ signature or MACs are not compared.
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002, section 3.2.
 """
 
-from __future__ import annotations
-
-from typing import Generic, TypeVar
-
 import msgspec
 
 from quorate.kernel.values import Message, NodeId
 
-C = TypeVar("C", bound=Message)
 
-
-class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True, gc=False):
+class Signed[C: Message](msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
     """A proof that a node said something, which anyone can verify and relay. Made by `ctx.sign`.
 
     Attributes:
@@ -63,7 +57,7 @@ class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True,
         return True
 
 
-class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True, gc=False):
+class Authenticated[C: Message](msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
     """A message with a MAC for each receiver. Made by `ctx.authenticate`.
 
     Only the receivers can verify who sent the message.

@@ -4,8 +4,6 @@ A file consists of lines of JSON: a header, then one record per step. Events are
 that `step` can repeat the run. Effects are kept as a digest and as a readable line.
 """
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 from typing import Any

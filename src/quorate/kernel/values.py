@@ -4,8 +4,6 @@ Rule 1  A field value never changes; a field is rebound.
 Rule 2  Nothing here depends on hash order, so PYTHONHASHSEED never changes a result.
 """
 
-from __future__ import annotations
-
 import enum
 import types
 import typing
@@ -23,6 +21,8 @@ NodeId = str
 """The name of a process, of a client, or of an instance that one of them runs."""
 Timer = str | tuple[str, ...]
 """The name of a timer, alone or with what the timer is about: "retry", ("silence", "n2")."""
+
+# A `type` statement would hide the marks below from `typing.get_args`.
 T = TypeVar("T")
 
 Stable = Annotated[T, msgspec.Meta(extra={"durable": "stable"})]

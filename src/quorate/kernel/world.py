@@ -1,7 +1,5 @@
 """Worlds: processes, the network between them, what may fail, and what must hold."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable
 

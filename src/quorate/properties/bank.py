@@ -3,8 +3,6 @@
 Source: Gray, The Transaction Concept: Virtues and Limitations, VLDB 1981 (real actions).
 """
 
-from __future__ import annotations
-
 from quorate.kernel import GlobalState, Output, always, eventually, sometimes
 
 AMOUNT = 300

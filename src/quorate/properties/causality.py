@@ -4,8 +4,6 @@ Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed Syste
 Mattern, Virtual Time and Global States of Distributed Systems, 1989; Fidge 1988.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Map, NodeId, Observer, Output, always, eventually, sometimes
@@ -91,7 +89,7 @@ def less(one: Vector, other: Vector) -> bool:
     That is the case if the vectors differ, and no entry of `one` is greater than the corresponding
     entry of `other`.
     """
-    return one != other and all(map(int.__le__, one, other))
+    return one != other and all(map(int.__le__, one, other, strict=False))
 
 
 clock_condition = always(

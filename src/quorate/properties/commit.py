@@ -4,8 +4,6 @@ Source: Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in D
 1987, section 7.3.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.kernel import (

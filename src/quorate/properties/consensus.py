@@ -7,8 +7,6 @@ Source: Chandra and Toueg, JACM 43(2) 1996; Coulouris, Dollimore and Kindberg, D
 5th edition 2012, section 15.5.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.kernel import GlobalState, NodeId, Output, Request, always, eventually, sometimes

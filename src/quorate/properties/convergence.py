@@ -5,8 +5,6 @@ System, SOSP 1995; Petersen et al., Flexible Update Propagation for Weakly Consi
 SOSP 1997 (the prefix property).
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Self
 

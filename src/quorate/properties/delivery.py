@@ -8,8 +8,6 @@ TR 94-1425, Cornell 1994 (orders, uniformity); Birman, Schiper and Stephenson, L
 and Atomic Group Multicast, TOCS 9(3) 1991 (virtual synchrony).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator
 from itertools import pairwise

@@ -4,8 +4,6 @@ Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed
 1996, section 2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from quorate.kernel import Actor, GlobalState, NodeId, Output, always, eventually, sometimes

@@ -4,8 +4,6 @@ Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed Syste
 conditions I to III.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import GlobalState, NodeId, Observer, Output, always, eventually, sometimes

@@ -4,8 +4,6 @@ Source: Gray, Notes on Data Base Operating Systems, 1978, section 3.4.2; Halpern
 Knowledge and Common Knowledge in a Distributed Environment, JACM 37(3) 1990, section 4.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
 

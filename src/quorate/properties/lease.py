@@ -4,8 +4,6 @@ Source: Gray and Cheriton, Leases, SOSP 1989; Burrows, The Chubby Lock Service, 
 2.4 (sequencers).
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import (

@@ -6,8 +6,6 @@ Clients output `Called` and `Returned`, the observer `History` records their ope
 Source: Herlihy and Wing, Linearizability, TOPLAS 12(3) 1990.
 """
 
-from __future__ import annotations
-
 import functools
 from typing import Self
 

@@ -4,8 +4,6 @@ Source: Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Dis
 Programming, 2011, sections 2.4 (perfect links) and 3.9 (FIFO order).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes

@@ -3,8 +3,6 @@
 Source: Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach, 1990.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 from quorate.kernel import GlobalState, Output, Request, always, eventually, sometimes

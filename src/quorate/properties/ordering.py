@@ -5,8 +5,6 @@ The outputs of Byzantine nodes do not count. `replication` has the properties of
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, sections 3 and 4.2.
 """
 
-from __future__ import annotations
-
 from itertools import combinations
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """The output by which a node says that it cannot make progress."""
 
-from __future__ import annotations
-
 from quorate.kernel import Output
 
 

@@ -4,8 +4,6 @@ Source: Herlihy and Wing, Linearizability, TOPLAS 12(3) 1990; Lamport, On Interp
 Communication, part II, Distributed Computing 1 1986 (atomic registers).
 """
 
-from __future__ import annotations
-
 from quorate.kernel import GlobalState, Output, always, eventually, sometimes
 from quorate.properties.history.models import Register
 from quorate.properties.linearizable import History, Returned, linearizable

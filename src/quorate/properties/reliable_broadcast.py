@@ -5,8 +5,6 @@ section 2; Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure 
 Programming, 2011, section 3.11.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import GlobalState, Output, Request, always, eventually, sometimes
 
 

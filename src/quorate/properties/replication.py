@@ -5,8 +5,6 @@ Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, secti
 Implementing Fault-Tolerant Services Using the State Machine Approach, 1990.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import Any
 

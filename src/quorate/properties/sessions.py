@@ -5,8 +5,6 @@ They are judged by the outputs of replicas and sessions, not by the protocol's v
 Source: Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Self
 

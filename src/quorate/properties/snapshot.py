@@ -4,8 +4,6 @@ Source: Chandy and Lamport, Distributed Snapshots, TOCS 3(1) 1985; Mattern, Virt
 States of Distributed Systems, 1989 (consistent cuts).
 """
 
-from __future__ import annotations
-
 from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
 

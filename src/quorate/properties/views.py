@@ -5,8 +5,6 @@ Environments, PODC 1991; Birman and Joseph, Exploiting Virtual Synchrony in Dist
 SOSP 1987. The properties of multicasts within views are in `quorate.properties.delivery`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 import msgspec

@@ -6,8 +6,6 @@ lecture. The docstring of each folder says what to read first.
 A protocol declares its entry, a `Protocol`, at the end of its module.
 """
 
-from __future__ import annotations
-
 import difflib
 import enum
 import functools

@@ -1,7 +1,5 @@
 """The limits on the frames of clients, which are nodes that connect without being peers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from quorate._util.msgpack_scan import array_header, scan

@@ -4,8 +4,6 @@ In each pair, the node whose name comes first dials until it succeeds. After a w
 dials, too. A node that does not listen, such as a client, dials all others.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 import socket
@@ -168,7 +166,7 @@ class ConnectionPool:
                 await connect_tcp(
                     self._secured(connection, address[0]), address, self.limits.dial_s
                 )
-            except (OSError, UnicodeError, RuntimeError):  # unknown host name, or no more threads
+            except OSError, UnicodeError, RuntimeError:  # unknown host name, or no more threads
                 self.callbacks.on_dial_failed()
             else:
                 await connection.closed

@@ -1,7 +1,5 @@
 """The file operations of a node, in one place so that tests can make them fail."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,25 +1,21 @@
 """The event loop for nodes: uvloop if it is installed."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno
 import os
 import socket
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate._platform.servers import check_can_listen, new_event_loop
 from quorate.errors import UsageError
-
-T = TypeVar("T")
 
 BACKLOG = 1024
 """How many connections may wait to be accepted. Each further one is delayed by a second or more."""
 
 
-def run(main: Coroutine[Any, Any, T]) -> T:
+def run[T](main: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine on a new event loop, like `asyncio.run`, with uvloop if it is installed.
 
     Args:

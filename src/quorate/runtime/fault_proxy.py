@@ -5,8 +5,6 @@ neither end is told. Connections stay open, and the data arrives after the link 
 TCP when a network recovers in time.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable, Collection, Iterable

@@ -1,7 +1,5 @@
 """Group commit: one fsync covers all steps so far, and releases the effects that waited for it."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import deque

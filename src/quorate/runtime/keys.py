@@ -10,8 +10,6 @@ follow the key, and then a suffix to which the host gives a meaning.
 `cryptography` is imported only when there are keys, because other clusters do not need it.
 """
 
-from __future__ import annotations
-
 import functools
 import hashlib
 from collections.abc import Callable, Mapping
@@ -120,7 +118,7 @@ class Keys:
             return True
         try:
             Ed25519PublicKey.from_public_bytes(key).verify(signature, body)
-        except (InvalidSignature, ValueError):
+        except InvalidSignature, ValueError:
             return False
         if len(self._valid) >= CACHED_SIGNATURES_MAX:
             self._valid.clear()

@@ -1,7 +1,5 @@
 """Encodes messages for the frames of a connection, and decodes and verifies those that arrive."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator
 from functools import reduce

@@ -5,8 +5,6 @@ that a run that began with recovery can be replayed, too. They also contain the 
 recordings of several nodes can be merged.
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import enum

@@ -1,7 +1,5 @@
 """The reasons for which a node rejects a connection or a message."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

@@ -10,8 +10,6 @@ tuple, and a handler that reads `entry.term` then fails only on a real node.
 See docs/design/actors-and-runtime.md#a-value-must-survive-the-codec.
 """
 
-from __future__ import annotations
-
 import enum
 import typing
 from collections.abc import Callable, Iterable

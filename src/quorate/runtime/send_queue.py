@@ -1,7 +1,5 @@
 """Queues messages to one peer, and joins large messages that arrive in parts."""
 
-from __future__ import annotations
-
 import struct
 from collections import deque
 

@@ -1,7 +1,5 @@
 """Named timers on an event loop. Setting one to a later time, which is common, is cheap."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Callable

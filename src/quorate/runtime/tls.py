@@ -1,7 +1,5 @@
 """Mutual TLS for the connections between nodes."""
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 from collections.abc import Callable

@@ -12,8 +12,6 @@ directory. It names the files to which it refers. If they still have that identi
 log, an older copy has been written into them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import secrets

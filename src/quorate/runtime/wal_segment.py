@@ -20,8 +20,6 @@ One case cannot be detected: later damage to a synced last record whose body con
 of zeros.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import struct

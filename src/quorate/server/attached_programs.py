@@ -1,7 +1,5 @@
 """The local programs that keep an embedded replica running; see `store.api.attachment`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

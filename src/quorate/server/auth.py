@@ -4,8 +4,6 @@ The replicated user table is the only source of truth, and each request is check
 adapter therefore keeps nothing but a `Principal`, which it may build per connection or per request.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hmac
 import logging

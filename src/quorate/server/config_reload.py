@@ -1,7 +1,5 @@
 """Applies changes to the credentials in a replica's TOML file while the replica runs."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from pathlib import Path

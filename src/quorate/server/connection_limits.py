@@ -6,8 +6,6 @@ memory and processor time, so they can only displace each other. With a single p
 reach the port could open idle connections until a lock holder is evicted and cannot renew a lease.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections import Counter

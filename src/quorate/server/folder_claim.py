@@ -12,8 +12,6 @@ disk, and a server that nobody asks writes nothing. A claim that stays silent is
 owner was only paused, that server exits as soon as it finds its claim gone.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import hashlib

@@ -22,8 +22,6 @@ The server is the child of a supervisor, which has imported all modules in advan
 replace the child quickly. A system without `fork` has no supervisor, and only clients replace it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import select

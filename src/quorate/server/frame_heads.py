@@ -1,7 +1,5 @@
 """Reads just enough of a request to reject it, from the first bytes of its frame."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate._util.msgpack_scan import array_header, scan

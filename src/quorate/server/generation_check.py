@@ -6,8 +6,6 @@ still connected to each other, and to the programs there. They would go on grant
 as the restored cluster. So each replica asks the members' addresses for their generation.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

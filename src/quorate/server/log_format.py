@@ -1,7 +1,5 @@
 """The lines that a replica's process writes to stderr, as text or JSON."""
 
-from __future__ import annotations
-
 import logging
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """The main program of a replica process."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

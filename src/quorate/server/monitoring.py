@@ -5,8 +5,6 @@ read-only, and exposes only numbers and the names of the replicas. Requests are 
 replica's event loop, so a replica that hangs fails its probes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

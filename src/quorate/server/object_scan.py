@@ -1,7 +1,5 @@
 """Finds the objects that need attention in a replica's store, with bounded work for each scrape."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 

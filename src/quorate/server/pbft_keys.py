@@ -1,7 +1,5 @@
 """The keys of a PBFT replica: proves its identity, and tracks the operator's signed config."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from pathlib import Path

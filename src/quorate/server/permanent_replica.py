@@ -1,7 +1,5 @@
 """A replica of an embedded cluster that `quorate serve` runs in the foreground."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The bytes are forwarded unchanged, so the client's TLS session and credentials e
 The relaying replica can neither read them nor impersonate the client.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any, cast
@@ -81,7 +79,7 @@ async def relay(
     upstream = _Upstream(client, lambda _: ended.set(), on_data)
     try:
         await connect_tcp(upstream, leader, carries_tls=isinstance(client, TlsLayer))
-    except (OSError, UnicodeError, RuntimeError):
+    except OSError, UnicodeError, RuntimeError:
         client.close()
         return
     await ended.wait()

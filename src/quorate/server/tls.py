@@ -1,7 +1,5 @@
 """TLS for a replica's client and peer connections. The certificate is reloaded when it changes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

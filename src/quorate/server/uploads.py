@@ -1,7 +1,5 @@
 """Follows a client's frames while they arrive, which can take long on a narrow link."""
 
-from __future__ import annotations
-
 import math
 import time
 

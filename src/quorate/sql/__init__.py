@@ -25,8 +25,6 @@ No driver or framework is imported unless the application passes an object that 
 package uses the store only through the client, and the client never imports this package.
 """
 
-from __future__ import annotations
-
 from quorate._util.exports import lazy
 
 TYPE_CHECKING = False

@@ -5,8 +5,6 @@ engine's own connections. It connects with a blocking driver instead, to which o
 can be passed on.
 """
 
-from __future__ import annotations
-
 import inspect
 import os
 import ssl

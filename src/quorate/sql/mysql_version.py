@@ -1,7 +1,5 @@
 """Tells MySQL from MariaDB. They share their drivers and most of their SQL, but not all of it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ A record has the key `quorate/status/NAME/KIND`, and writing it requires the loc
 NAME. No decision depends on a record, so a failed write is only logged, and retried later.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math

@@ -1,7 +1,5 @@
 """A cluster of processes for tests, whose links can be cut."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os
@@ -9,7 +7,7 @@ import subprocess
 import threading
 from collections.abc import Collection, Coroutine, Iterator, Mapping
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -26,7 +24,6 @@ from quorate.store.config.files import save_config
 
 CLIENTS = "clients"
 TCP_SOCKETS = Path("/proc/net/tcp")
-T = TypeVar("T")
 
 
 class _ClientProxy(FaultProxy):
@@ -188,7 +185,7 @@ class FaultyCluster(LocalCluster):
         self._peer_proxy.cut(closed)
         self._client_proxy.cut(closed)
 
-    def _run(self, work: Coroutine[Any, Any, T]) -> T:
+    def _run[T](self, work: Coroutine[Any, Any, T]) -> T:
         if self._thread is None or not self._thread.is_alive():
             work.close()
             raise UsageError("this method must be called in the process that started the cluster")

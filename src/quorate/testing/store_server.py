@@ -9,8 +9,6 @@ Each line on stdin is a request. An empty line creates a store, and the response
 folder. A folder deletes that store. At the end of stdin, the process deletes all stores and exits.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

@@ -3,8 +3,6 @@
 Names are imported on first use, so that the simulator runs without numpy.
 """
 
-from __future__ import annotations
-
 from quorate._util.exports import lazy
 
 TYPE_CHECKING = False

@@ -1,7 +1,5 @@
 """Prints traces on a terminal, and defines the options that the workbench's commands share."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

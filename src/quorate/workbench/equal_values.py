@@ -10,8 +10,6 @@ the others.
 See docs/design/workbench.md#equal-states-must-behave-equally.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from operator import is_
 from typing import Any, Self
@@ -86,7 +84,7 @@ def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
         members = [with_sets_as(kind, member) for member in _unsorted_members(value)]
         return (
             value
-            if own is kind and all(map(is_, members, _unsorted_members(value)))
+            if own is kind and all(map(is_, members, _unsorted_members(value), strict=False))
             else kind(members)
         )
     if issubclass(own, Map):
@@ -95,10 +93,18 @@ def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
         return value if changed is entries else Map(changed)
     if issubclass(own, tuple):
         items = [with_sets_as(kind, item) for item in value]
-        return value if all(map(is_, items, value)) else getattr(own, "_make", tuple)(items)
+        return (
+            value
+            if all(map(is_, items, value, strict=False))
+            else getattr(own, "_make", tuple)(items)
+        )
     before = {name: getattr(value, name) for name in field_names(value)}
     after = {name: with_sets_as(kind, item) for name, item in before.items()}
-    return value if all(map(is_, after.values(), before.values())) else with_fields(value, after)
+    return (
+        value
+        if all(map(is_, after.values(), before.values(), strict=False))
+        else with_fields(value, after)
+    )
 
 
 _unsorted_members = frozenset.__iter__

@@ -1,7 +1,5 @@
 """Prints lists of steps and of warnings on a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from quorate._util.terminal import wrapped

@@ -1,7 +1,5 @@
 """Decides which nodes of a world have their values tested against the runtime's codecs."""
 
-from __future__ import annotations
-
 from quorate.kernel import NodeId, World
 from quorate.runtime.round_trip import RoundTrip
 from quorate.workbench.adversary.strategy import is_faithful

@@ -21,8 +21,6 @@ it reads has changed. Maps and frozensets in a state iterate in ascending order,
 states behave equally: `next(iter(nodes))` is always the least node, like one fixed CHOOSE of TLA+.
 """
 
-from __future__ import annotations
-
 import copy
 import enum
 import sys
@@ -37,8 +35,6 @@ from typing import (
     NamedTuple,
     NoReturn,
     Self,
-    TypeAlias,
-    TypeVar,
     dataclass_transform,
     overload,
 )
@@ -58,7 +54,7 @@ __all__ = [
 
 Function = Callable[..., Any]
 
-States: TypeAlias = Any
+type States = Any
 """What an action returns: the next state, an iterable of several, or None if it is not enabled.
 
 `initial` returns an iterable. The type is Any, because only then do type checkers accept a function
@@ -174,9 +170,6 @@ class Declaration:
         """
         values = [domain(state) if callable(domain) else domain for domain in self.domains.values()]
         return (dict(zip(self.domains, chosen, strict=True)) for chosen in product(*values))
-
-
-D = TypeVar("D", bound=Declaration)
 
 
 class Action(Declaration):
@@ -805,10 +798,7 @@ def _require_valid_members(spec: type[Spec]) -> None:
                 )
 
 
-S = TypeVar("S", bound=Spec)
-
-
-def mutant(*, breaks: str) -> Callable[[type[S]], type[S]]:
+def mutant[S: Spec](*, breaks: str) -> Callable[[type[S]], type[S]]:
     """Declare a subclass of a specification as a mutant: a variant that lacks one of its checks.
 
     `quorate check FILE.py --mutants` requires that each mutant violates its property. That shows
@@ -908,7 +898,7 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
     return list(found.values())
 
 
-def declared(spec: type[Spec], cls: type[D]) -> list[D]:
+def declared[D: Declaration](spec: type[Spec], cls: type[D]) -> list[D]:
     """Return the actions or properties of a specification, inherited ones first.
 
     Each result is a copy that is named after the attribute that holds it. If the attribute is a

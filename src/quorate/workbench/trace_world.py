@@ -1,7 +1,5 @@
 """Builds the world that the header of a trace names."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import reduce
 from operator import or_

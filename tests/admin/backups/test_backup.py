@@ -1,7 +1,5 @@
 """Backups of running stores, and the stores that are restored from them."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

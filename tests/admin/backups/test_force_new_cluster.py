@@ -1,7 +1,5 @@
 """What can be saved of a cluster that has lost most of its disks for good."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """Backups of Byzantine clusters: no replica is trusted, and either kind restores into either."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from unittest import mock

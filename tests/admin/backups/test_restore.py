@@ -1,7 +1,5 @@
 """`quorate restore` into the directory of `quorate init`, and the backups that it needs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import shutil

@@ -1,7 +1,5 @@
 """A store that has been retired, because its data has moved."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

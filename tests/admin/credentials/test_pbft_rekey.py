@@ -1,7 +1,5 @@
 """A recovered replica has new keys and the others' state. Its old keys are of no use any more."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Rotating the CA and the secret, and revoking certificates, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

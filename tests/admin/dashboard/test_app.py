@@ -1,7 +1,5 @@
 """The dashboard's server, without a browser: whom it answers, and what."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """The dashboard's verdict in Chromium, while a real cluster has faults."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

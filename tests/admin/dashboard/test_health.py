@@ -1,7 +1,5 @@
 """How the dashboard turns the doctor's findings into a verdict, and when a verdict expires."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

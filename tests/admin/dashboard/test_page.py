@@ -1,7 +1,5 @@
 """The dashboard in Chromium, in front of a real cluster with TLS and authentication."""
 
-from __future__ import annotations
-
 import json
 import re
 import threading

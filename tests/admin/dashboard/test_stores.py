@@ -1,7 +1,5 @@
 """The dashboard in Chromium, on PostgreSQL and on a Byzantine cluster from `quorate init`."""
 
-from __future__ import annotations
-
 import sqlite3
 import threading
 from collections.abc import Iterator

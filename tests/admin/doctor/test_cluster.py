@@ -1,7 +1,5 @@
 """What `quorate doctor` finds in the reports of faulty clusters."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import time

@@ -1,7 +1,5 @@
 """`doctor`, `status` and the dashboard name a replica that lies, and are not misled by it."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

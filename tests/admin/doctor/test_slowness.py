@@ -1,7 +1,5 @@
 """How the figures in the replicas' reports become findings about slow disks and links."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.admin.doctor.slowness import diagnose_slowness

@@ -1,7 +1,5 @@
 """Connection strings after a change of the members, and the doctor's check of them."""
 
-from __future__ import annotations
-
 import errno
 from pathlib import Path
 from unittest import mock

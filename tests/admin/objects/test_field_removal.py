@@ -131,7 +131,7 @@ def count_public(state: Any) -> int:
 
 @dataclass
 class Tree:
-    children: "list[Tree]" = field(default_factory=list)
+    children: list[Tree] = field(default_factory=list)
     label: str = ""
 
 

@@ -1,7 +1,5 @@
 """Only an operator creates a store, and only for replicas that are all blank."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from typing import Any

@@ -1,7 +1,5 @@
 """Starting and stopping a LocalCluster, and the errors that say why it cannot start."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The configuration files of a new cluster on this machine."""
 
-from __future__ import annotations
-
 import errno
 from pathlib import Path
 

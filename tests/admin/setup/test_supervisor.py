@@ -1,7 +1,5 @@
 """How the processes of a local cluster are started, restarted and stopped."""
 
-from __future__ import annotations
-
 import os
 import select
 import shutil

@@ -4,8 +4,6 @@ Two programs compete for a lock throughout. Until the cluster is restored, the f
 lock, and none of its writes may fail, be lost or be applied twice. The result is printed as JSON.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import re

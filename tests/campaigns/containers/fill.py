@@ -3,8 +3,6 @@
 Its arguments are that size, and how many bytes to replace. It leaves room for a few values.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

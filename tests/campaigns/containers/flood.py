@@ -1,7 +1,5 @@
 """Requests a replica's metrics on 100 new connections a second, and reads no response."""
 
-from __future__ import annotations
-
 import collections
 import contextlib
 import socket

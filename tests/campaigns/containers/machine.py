@@ -1,7 +1,5 @@
 """A Docker engine with namespaces, control groups and a root folder of its own."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -3,8 +3,6 @@
 It prints a line of JSON for each event. Any error but the loss of the lock ends it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import time
@@ -30,7 +28,7 @@ def main() -> None:
                         with contextlib.suppress(WritesLost):  # once, after the restore
                             emit("counted", client.update("count", lambda old: old + 1, 0))
                         time.sleep(0.2)
-            except (LockLost, OutcomeUnknown):
+            except LockLost, OutcomeUnknown:
                 emit("lost")
 
 

@@ -6,8 +6,6 @@ It fails if a decoder raises an error that it does
 not document, or takes too much time or memory for one input.
 """
 
-from __future__ import annotations
-
 import contextlib
 import faulthandler
 import secrets

@@ -1,7 +1,5 @@
 """Changes valid inputs at random, as bytes or within their JSON or MessagePack structure."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The decoders, each with valid inputs and with the errors that it documents."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 from collections import Counter, OrderedDict, defaultdict, deque
@@ -12,7 +10,7 @@ from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any, Generic, Literal, NamedTuple, TypedDict, TypeVar, cast
+from typing import Any, Literal, NamedTuple, TypedDict, cast
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -46,8 +44,6 @@ from quorate.recipes.objects.schema.stored_schema import (
 from quorate.recipes.state_machines import log
 from quorate.store.api.items import Item
 from support.recipes.releases import SharedObject, change_nothing, migrated, shop
-
-T = TypeVar("T")
 
 
 class Target(NamedTuple):
@@ -85,7 +81,7 @@ class Node:
 
 
 @dataclass(frozen=True)
-class Box(Generic[T]):
+class Box[T]:
     content: T
 
 

@@ -3,8 +3,6 @@
 python -m campaigns.differential SEQUENCES [FIRST_SEED]
 """
 
-from __future__ import annotations
-
 import json
 import os
 import random

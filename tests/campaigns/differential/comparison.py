@@ -1,7 +1,5 @@
 """Sends the same sequences to our cluster and to etcd, and explains the first difference."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import tempfile

@@ -1,7 +1,5 @@
 """Plays sequences to one server, and writes down its answers in a form that can be compared."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections import Counter

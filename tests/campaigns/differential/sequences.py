@@ -3,8 +3,6 @@
 They avoid only the differences that docs/reference/etcd-api.md lists.
 """
 
-from __future__ import annotations
-
 import random
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """The watches of a sequence, and barriers that make their responses independent of timing."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Judges what the members of a group have sent and read, by the properties of the catalogue."""
 
-from __future__ import annotations
-
 import itertools
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator

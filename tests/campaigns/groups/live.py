@@ -5,8 +5,6 @@ The first member is never struck. Every other stream must be a part of its strea
 To run it: `PYTHONPATH=tests python -m campaigns.groups.live MESSAGES [SEED]`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import random

@@ -1,7 +1,5 @@
 """One member of the live campaign. It writes all that it sends and reads into its own journal."""
 
-from __future__ import annotations
-
 import enum
 import itertools
 import os

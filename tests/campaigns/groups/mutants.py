@@ -1,7 +1,5 @@
 """For each promise of a group, a change to the shipped code that breaks it."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import Any
 

@@ -3,8 +3,6 @@
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.groups.seeded FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

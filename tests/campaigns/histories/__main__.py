@@ -3,8 +3,6 @@
 For example: `PYTHONPATH=tests python -m campaigns.histories paxos 0 2000`.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

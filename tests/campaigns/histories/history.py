@@ -5,13 +5,11 @@ often follows directly on a message of a rare type. Each seed also leaves out so
 so that the others go further (Groce et al., Swarm Testing, ISSTA 2012).
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Message, NodeId, Receive, Timeout, World
@@ -20,7 +18,6 @@ from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import SimNode
 
-T = TypeVar("T")
 Action = Callable[[SimNode], object]
 """A fault or a request, which happens at the given node."""
 
@@ -113,7 +110,7 @@ class History(Links):
         """Return True with the given probability."""
         return self.draw.random() < probability
 
-    def some(self, items: Sequence[T]) -> list[T]:
+    def some[T](self, items: Sequence[T]) -> list[T]:
         """Draw at least one of the items."""
         return self.draw.sample(items, self.draw.randint(1, len(items)))
 

@@ -7,8 +7,6 @@ snapshots. Each seed leaves out some of these actions, so that the others go fur
 Swarm Testing, ISSTA 2012). In the end, a store must work again on its own volumes.
 """
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections import Counter, defaultdict

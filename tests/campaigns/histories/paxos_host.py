@@ -1,7 +1,5 @@
 """A small host for a Paxos replica: it names incarnations, mounts volumes and serves snapshots."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections import defaultdict, deque

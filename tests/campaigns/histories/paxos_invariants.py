@@ -6,8 +6,6 @@ the disks that the members name. It compares each replica with a record of all t
 and decided. That record knows disks by their own names, and not by the protocol's ids.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 
 from campaigns.histories.history import require

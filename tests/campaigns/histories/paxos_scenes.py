@@ -5,8 +5,6 @@ their messages held. So a candidate or a leader can sleep through several change
 Labels are compared once for each connection, and send queues outlive connections, as in a cluster.
 """
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections import defaultdict, deque

@@ -4,8 +4,6 @@ A history can have several stores side by side: the first, copies of it, and one
 has created by mistake. Each has its own `Ledger`.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections import Counter
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Views change while batches are prepared or committed, replicas crash and fall be
 and clients write and read. A counter stands in for the store, so a state is sent in one message.
 """
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -4,8 +4,6 @@ The replica also runs the real protocol, so that the cluster makes progress. It 
 signatures or MACs of correct nodes, but may reuse all that they have ever sent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

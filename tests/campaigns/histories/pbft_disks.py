@@ -5,8 +5,6 @@ the host: it lets that replica abstain, collects the claims, and tells it when t
 faulty replica claims to have nothing, and can reuse all that the former disk has sent.
 """
 
-from __future__ import annotations
-
 import random
 from collections import defaultdict
 from functools import partial

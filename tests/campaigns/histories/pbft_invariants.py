@@ -5,8 +5,6 @@ tell just the right lies. So these checks assume that it has voted for everythin
 each correct replica with a record of all that the correct replicas have ever sent.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 
 from campaigns.histories.history import require

@@ -1,7 +1,5 @@
 """Sends attacks to a cluster of our own on loopback, and measures what they cost its leader."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import os

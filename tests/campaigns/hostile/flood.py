@@ -6,8 +6,6 @@ It prints the cost of the requests on each port, and fails if the client lost it
 if there was an election, or if a replica exceeded its share of time or memory.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

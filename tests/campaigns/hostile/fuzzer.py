@@ -6,8 +6,6 @@ For each port, with and without a token, Hypothesis maximizes two figures: the p
 each byte, which limits a flood, and the longest pause, in which a replica cannot respond.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from pathlib import Path

@@ -4,8 +4,6 @@ Random bytes are rejected at once, and so are cheap. An expensive request is wel
 some unit many times within a container, perhaps nested. Each wire protocol lists its units here.
 """
 
-from __future__ import annotations
-
 import enum
 import gzip
 from collections.abc import Callable

@@ -6,8 +6,6 @@ Each port gets a new replica, which is told that it has 256 MiB. The run fails i
 that, or accepts no write afterwards.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

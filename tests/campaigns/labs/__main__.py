@@ -7,8 +7,6 @@ a reason in correct.toml, or if one fails despite its reason. A mutant with a re
 beginning of each stage, because the reason shows that it is correct.
 """
 
-from __future__ import annotations
-
 import json
 import multiprocessing
 import sys

@@ -1,7 +1,5 @@
 """The correct solutions of each lab, and the reasons why some of their mutants are correct too."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 from typing import NamedTuple

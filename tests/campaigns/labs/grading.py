@@ -1,7 +1,5 @@
 """Grades a solution, or a mutant of it, in a fresh process."""
 
-from __future__ import annotations
-
 import signal
 import sys
 import tempfile

@@ -1,7 +1,5 @@
 """Automatic mutants of a solution of a lab, each with one mistake that a student could make."""
 
-from __future__ import annotations
-
 import ast
 from collections import Counter
 from collections.abc import Collection, Iterator

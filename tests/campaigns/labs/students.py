@@ -6,8 +6,6 @@ Prints the first stage that fails each solution. The exit code is 1 if a grade i
 held-out mistakes, one of which is known to pass, are graded only if they are named.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from pathlib import Path

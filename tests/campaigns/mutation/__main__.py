@@ -4,8 +4,6 @@ Fails if a mutant survives that is not in `accepted/PART.toml`, or if an entry t
 mutant. Earlier results are kept for as long as their test and the mutated function are unchanged.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 import itertools

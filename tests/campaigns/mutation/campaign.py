@@ -1,7 +1,5 @@
 """Finds out which tests reach each mutant, and then runs those until one fails."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from pathlib import PurePath

@@ -4,8 +4,6 @@ The changed source is compiled, and its code objects replace those of the live f
 equivalent to editing the file, except that other processes still run the original.
 """
 
-from __future__ import annotations
-
 import ast
 import builtins
 import contextlib

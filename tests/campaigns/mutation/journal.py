@@ -5,8 +5,6 @@ the code, so a result is no longer found once that code has changed. Changes to 
 a helper in another module, are not noticed. The nightly run therefore begins without a journal.
 """
 
-from __future__ import annotations
-
 import ast
 import functools
 import json

@@ -4,8 +4,6 @@ A mutant is identified by its file, its function and its change, never by a line
 logging, assertions and the validation of arguments are not mutated.
 """
 
-from __future__ import annotations
-
 import ast
 import enum
 import hashlib

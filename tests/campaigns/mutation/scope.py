@@ -1,7 +1,5 @@
 """What is mutated, which tests may catch a mutant, and which mutants may survive."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The mutation tool: its scope, its injection, and which earlier results it keeps."""
 
-from __future__ import annotations
-
 import importlib
 import sys
 from pathlib import Path

@@ -3,8 +3,6 @@
 A worker is forked from the process that has collected the tests, so it starts in milliseconds.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import multiprocessing

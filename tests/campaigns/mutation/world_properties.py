@@ -4,8 +4,6 @@ The other tests of these worlds also compare their numbers of states. Nearly eve
 replica alters those numbers, so they do not show whether a world would notice a mistake.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns.histories import paxos

@@ -7,8 +7,6 @@ hold exactly the confirmed tickets, and each reader of the live feed must have t
 To run it: `PYTHONPATH=tests python -m campaigns.objects.deployment SECONDS [SEED]`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import itertools
@@ -150,7 +148,7 @@ class Guests:
                     status, body = response.status, response.read()
             except ConnectionRefusedError:
                 continue
-            except (OSError, http.client.HTTPException):
+            except OSError, http.client.HTTPException:
                 status, body = HTTPStatus.SERVICE_UNAVAILABLE, b""
             if status == HTTPStatus.CONFLICT:
                 return None

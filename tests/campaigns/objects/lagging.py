@@ -4,8 +4,6 @@
 `PYTHONPATH=tests python -m campaigns.objects.lagging FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import itertools

@@ -5,8 +5,6 @@ This runs on each kind of store in turn. PBFT has a replica that corrupts its me
 To run it: `PYTHONPATH=tests python -m campaigns.objects.live SECONDS [SEED]`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -3,8 +3,6 @@
 To run it: `PYTHONPATH=tests python -m campaigns.objects.longevity [migration] [rooms] [day]`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import multiprocessing
 import os

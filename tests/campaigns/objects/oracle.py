@@ -1,7 +1,5 @@
 """The check of the history of one subject."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 from collections import Counter

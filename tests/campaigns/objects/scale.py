@@ -5,8 +5,6 @@ The run fails if memory or the store grows with the calls, or if a snapshot cost
 To run it: `PYTHONPATH=tests python -m campaigns.objects.scale [CALLS MEGABYTES]`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

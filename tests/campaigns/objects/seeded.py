@@ -3,8 +3,6 @@
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.objects.seeded FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import itertools

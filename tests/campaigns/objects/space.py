@@ -3,8 +3,6 @@
 To run it: `PYTHONPATH=tests python -m campaigns.objects.space [carts] [memory]`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -4,8 +4,6 @@ Each call has a unique number, which the state keeps. The number is odd if the n
 the call. The new release also keeps it in a field that the old release does not have.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A program that calls and reads one subject, and records what it sees."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random
@@ -188,7 +186,7 @@ class Program:
             record.result, record.is_overdrawn = error.args[0], True
         except WritesLost:
             raise
-        except (Overloaded, Unavailable):
+        except Overloaded, Unavailable:
             record.is_rejected = True
         except OutcomeUnknown:
             pass
@@ -258,7 +256,7 @@ class _QueueUser:
             record.returned = self._program.now()
         except WritesLost:
             raise
-        except (Overloaded, Unavailable):
+        except Overloaded, Unavailable:
             record.is_rejected = True
         except OutcomeUnknown:
             pass

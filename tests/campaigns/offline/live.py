@@ -5,8 +5,6 @@ They alternate between two releases, so each commits calls that the other releas
 Usage: python -m campaigns.offline.live CALLS
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import subprocess

@@ -5,8 +5,6 @@ Each start of a program chooses one of two releases, so another release may comm
 Usage: python -m campaigns.offline.seeded SEEDS
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

@@ -8,8 +8,6 @@ To run it: `PYTHONPATH=tests python -m campaigns.postgres.faults SECONDS [SEED]`
 decides the faults, but not their timing. `promotions` adds a synchronous standby.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

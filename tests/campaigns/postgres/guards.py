@@ -3,8 +3,6 @@
 See `campaigns.guard_search` for how to run this module.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

@@ -4,8 +4,6 @@ The ledger is an SQLite file, so it loses nothing when PostgreSQL does. Times ar
 host's monotonic clock, which all processes share.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import random

@@ -15,8 +15,6 @@ bounded       the log and the snapshots stay small
 To find failing seeds: `PYTHONPATH=tests python -m campaigns.postgres.seeded FROM TO`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

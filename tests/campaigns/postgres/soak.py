@@ -8,8 +8,6 @@ To run it: `PYTHONPATH=tests python -m campaigns.postgres.soak SECONDS`. A slow 
 longer, because each second stands for `WRITES_PER_S` writes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import time

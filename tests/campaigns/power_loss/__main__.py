@@ -4,8 +4,6 @@ The arguments are the number of cuts for each of these six combinations, and opt
 control runs each combination with an fsync that does nothing, and must lose acknowledged writes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import os

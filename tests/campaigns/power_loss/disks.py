@@ -1,7 +1,5 @@
 """File systems in image files, which can lose power as they do in xfstests."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import struct

@@ -1,7 +1,5 @@
 """What a program has done until the power failed, and what a store may therefore contain."""
 
-from __future__ import annotations
-
 import enum
 import math
 from collections.abc import Iterable, Iterator

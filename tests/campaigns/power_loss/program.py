@@ -3,8 +3,6 @@
 Its arguments are the store and a seed. Each line of its output after the first is an `Event`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

@@ -1,7 +1,5 @@
 """The ledger allows what the guarantees allow after a power loss, and nothing else."""
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns.power_loss.ledger import Contents, Event, Ledger, Step

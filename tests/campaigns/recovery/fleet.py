@@ -1,7 +1,5 @@
 """Nine workers, of which eight die together shortly before their jobs are due."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable

@@ -4,8 +4,6 @@ To run it: `PYTHONPATH=tests python -m campaigns.recovery.live [PATTERN]`, where
 among names such as "postgres: silent sockets".
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

@@ -4,8 +4,6 @@ One replica stands for a folder, the model for PostgreSQL, and Quorate's own etc
 model has neither libpq's sessions nor the SQL, so only `live` covers those.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

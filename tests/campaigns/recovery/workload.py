@@ -5,8 +5,6 @@ are never repaired: a silent socket stays silent, and a slow store stays slow un
 The bounds are those of "Work resumes" in docs/explanation/guarantees.md.
 """
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import itertools
@@ -149,7 +147,7 @@ class Workload:
             try:
                 await client.put(name, "")
                 self._successes[name].append(self._now())
-            except (Unavailable, OutcomeUnknown):
+            except Unavailable, OutcomeUnknown:
                 self._failed_calls += 1
             await asyncio.sleep(THINK_S)
 

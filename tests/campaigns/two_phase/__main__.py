@@ -6,8 +6,6 @@ The names choose campaigns (steps, guards, transfers) and servers (mysql, mariad
 The exit code is 1 if Quorate fails a trial, or if something that should fail does not.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import sys

@@ -1,7 +1,5 @@
 """Accounts in two databases, a journal of transfers in each, and the audit of both."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import secrets
@@ -158,7 +156,7 @@ class Bank:
         try:
             for database in self.databases:
                 database.sql(f"SELECT 1 FROM accounts {where} FOR UPDATE NOWAIT")
-        except (psycopg.errors.LockNotAvailable, pymysql.OperationalError):
+        except psycopg.errors.LockNotAvailable, pymysql.OperationalError:
             return False
         return True
 

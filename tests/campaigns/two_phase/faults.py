@@ -1,7 +1,5 @@
 """The faults that strike transfers."""
 
-from __future__ import annotations
-
 import enum
 
 

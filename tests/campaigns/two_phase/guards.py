@@ -1,7 +1,5 @@
 """The guards of atomic commit: how to remove each, and a sequence of faults that needs it."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A seed chooses the faults and the accounts. The timing is that of real processes, and differs.
 """
 
-from __future__ import annotations
-
 import random
 import time
 from collections import Counter

@@ -1,7 +1,5 @@
 """All that a trial needs: a bank, a store, the wires to them, and tellers."""
 
-from __future__ import annotations
-
 import contextlib
 import secrets
 import tempfile

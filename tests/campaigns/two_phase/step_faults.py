@@ -1,7 +1,5 @@
 """One fault at a chosen step of one transfer."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from campaigns.two_phase.bank import Audit

@@ -1,7 +1,5 @@
 """The points at which a teller can be held. They are added from outside, by wrapping methods."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Sequence
 from typing import Any

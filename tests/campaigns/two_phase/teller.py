@@ -1,7 +1,5 @@
 """A process of the bank's application, and the handle by which the harness steers it."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import logging

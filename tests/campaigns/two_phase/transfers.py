@@ -1,7 +1,5 @@
 """How a teller makes a transfer: with SQLAlchemy, blocking or on asyncio, or with Django."""
 
-from __future__ import annotations
-
 import abc
 import asyncio
 import enum

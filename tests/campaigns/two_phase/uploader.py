@@ -1,7 +1,5 @@
 """A process that commits two files and a row, and kills itself after a chosen step."""
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import itertools

@@ -3,8 +3,6 @@
 PYTHONPATH=tests python -m campaigns.two_phase.uploads
 """
 
-from __future__ import annotations
-
 import enum
 import os
 import signal

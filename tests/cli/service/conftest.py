@@ -1,7 +1,5 @@
 """A real cluster for the client commands."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

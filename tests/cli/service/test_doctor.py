@@ -1,7 +1,5 @@
 """`quorate doctor` with a real cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

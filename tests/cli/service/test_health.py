@@ -1,7 +1,5 @@
 """`quorate health` beside real worker processes."""
 
-from __future__ import annotations
-
 import json
 import signal
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`quorate init` says how to start the cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """`quorate put`, `get`, `del` and `watch` with a real cluster."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -1,7 +1,5 @@
 """`quorate lock` and `quorate locks` with a real cluster."""
 
-from __future__ import annotations
-
 import contextlib
 import contextvars
 import fcntl

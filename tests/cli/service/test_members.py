@@ -1,7 +1,5 @@
 """`quorate member`, depending on what the replicas report."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 from pathlib import Path

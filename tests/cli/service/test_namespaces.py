@@ -1,7 +1,5 @@
 """The option --namespace and the variable QUORATE_NAMESPACE."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Plain mistakes with users, certificates and members: each one works, or is rejected."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`quorate outbox`."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The commands on a store in PostgreSQL, and moving a store there and away again."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import subprocess

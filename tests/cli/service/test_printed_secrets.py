@@ -1,7 +1,5 @@
 """A file that receives a secret through stdout becomes private, and no other file does."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,7 +1,5 @@
 """Long operations show their progress on stderr."""
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

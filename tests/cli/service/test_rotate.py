@@ -1,7 +1,5 @@
 """The procedures of the guide to rotation, on real processes and while a program is at work."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """`quorate up` and `quorate serve`."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import signal

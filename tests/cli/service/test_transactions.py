@@ -1,7 +1,5 @@
 """`quorate tx` and `quorate doctor DSN`, with real databases and a coordinator that was killed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`quorate ui`, and the dashboard of `quorate up`."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """No record that a user can store breaks a listing, hides another, or controls the terminal."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

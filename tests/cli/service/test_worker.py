@@ -1,7 +1,5 @@
 """`quorate worker` in real processes."""
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`quorate bench cost`."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

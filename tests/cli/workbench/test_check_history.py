@@ -1,7 +1,5 @@
 """`quorate check-history` as its users see it."""
 
-from __future__ import annotations
-
 import gzip
 import io
 import json

@@ -1,7 +1,5 @@
 """`quorate check-history` with histories recorded by users' own scripts."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path

@@ -1,8 +1,6 @@
 """A seed gives the same run whatever PYTHONHASHSEED is. A set whose order affects the run is
 named."""
 
-from __future__ import annotations
-
 import os
 import random
 import subprocess

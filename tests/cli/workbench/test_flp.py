@@ -1,7 +1,5 @@
 """`quorate flp`."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

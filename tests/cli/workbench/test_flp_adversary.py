@@ -1,7 +1,5 @@
 """`quorate flp` shows the run of the adversary."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`quorate impossible`."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

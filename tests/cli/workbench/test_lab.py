@@ -1,7 +1,5 @@
 """`quorate lab`: listing, starting and grading, also of solutions that misbehave."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """`quorate lecture` lists the claims, and finds them by name."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.cli import run

@@ -1,7 +1,5 @@
 """`quorate lecture SYSTEM` shows each system of the lecture at work."""
 
-from __future__ import annotations
-
 import json
 import re
 

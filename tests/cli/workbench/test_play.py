@@ -1,7 +1,5 @@
 """`quorate play`."""
 
-from __future__ import annotations
-
 import json
 import signal
 import subprocess

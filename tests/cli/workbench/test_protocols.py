@@ -1,7 +1,5 @@
 """`quorate protocols` and `quorate show`."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

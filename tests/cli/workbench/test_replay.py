@@ -1,7 +1,5 @@
 """Traces: how commands write them, and `quorate replay`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

@@ -1,7 +1,5 @@
 """`quorate simulate --scenario` and `--adversary`, as their users see them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

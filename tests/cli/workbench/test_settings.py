@@ -1,7 +1,5 @@
 """Settings as people type them, and files that lack what a command needs."""
 
-from __future__ import annotations
-
 import enum
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The commands that demonstrate the lecture's main points show those points in their output."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

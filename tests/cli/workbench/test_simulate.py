@@ -1,7 +1,5 @@
 """`quorate simulate`."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Specifications on the command line: random walks, mutants and traces."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Opening a trace runs only the code that the command line names."""
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

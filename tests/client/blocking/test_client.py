@@ -1,7 +1,5 @@
 """The blocking client, against a replica in this process."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import pickle

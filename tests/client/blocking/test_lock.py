@@ -1,7 +1,5 @@
 """Locks of the blocking client, used like those of threading."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

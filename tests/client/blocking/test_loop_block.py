@@ -1,7 +1,5 @@
 """A `with` block that stands for an `async with` block ends exactly once, in its own process."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

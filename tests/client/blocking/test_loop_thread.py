@@ -1,7 +1,5 @@
 """The thread of a blocking client, in programs that fork, end, are interrupted or freeze time."""
 
-from __future__ import annotations
-
 import _imp
 import asyncio
 import contextlib

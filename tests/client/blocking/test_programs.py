@@ -1,7 +1,5 @@
 """The blocking client in ordinary programs, which import, exit, stream and become daemons."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from typing import Any

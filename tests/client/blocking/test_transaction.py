@@ -1,7 +1,5 @@
 """The atomic functions of the blocking client."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Coroutine

@@ -1,7 +1,5 @@
 """The watch of the blocking client."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The Django app. tests/contrib/frameworks runs a whole project with it."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The pages of jobs in Django's admin: their permissions, and their use in a browser."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING

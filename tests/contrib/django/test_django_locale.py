@@ -1,7 +1,5 @@
 """The functions that the blocking client runs for a caller see its time zone and language."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

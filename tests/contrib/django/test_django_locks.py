@@ -1,7 +1,5 @@
 """In Django, a lock is held until the transaction ends. The tests run in a project of their own."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest import mock
 

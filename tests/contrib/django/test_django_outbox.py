@@ -1,7 +1,5 @@
 """The outbox in a Django project: its tests, its check and the admin."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

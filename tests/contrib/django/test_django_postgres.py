@@ -1,7 +1,5 @@
 """The setting DATABASE, which keeps the store in one of Django's databases."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

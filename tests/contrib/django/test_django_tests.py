@@ -1,7 +1,5 @@
 """`manage.py test` gives each test an empty store."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The fixture for tests that run real programs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

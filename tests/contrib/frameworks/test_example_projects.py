@@ -1,7 +1,5 @@
 """The projects in examples/, run as their READMEs and the tutorial for Django say."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shutil

@@ -1,7 +1,5 @@
 """The jobs and views of the guide to frameworks. test_servers.py tests how they start and stop."""
 
-from __future__ import annotations
-
 import pytest
 
 from support.frameworks.processes import Project, request

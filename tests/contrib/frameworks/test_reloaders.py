@@ -1,7 +1,5 @@
 """Under a development server's reloader, jobs run in the server, with the latest code."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

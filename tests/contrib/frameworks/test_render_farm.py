@@ -1,7 +1,5 @@
 """The example of a render farm, and its tutorial."""
 
-from __future__ import annotations
-
 import cProfile
 import importlib
 import json

@@ -1,7 +1,5 @@
 """Jobs within real gunicorn, uvicorn and Celery."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import RunOutcome

@@ -1,7 +1,5 @@
 """Queues and sets, in histories with open calls (which never returned)."""
 
-from __future__ import annotations
-
 import functools
 import random
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ They are too long to try all orders. Each is either linearizable by construction
 fault, whose docstring argues that no order can explain it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

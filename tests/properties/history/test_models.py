@@ -1,7 +1,5 @@
 """The models of objects, one by one."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

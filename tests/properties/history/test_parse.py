@@ -1,7 +1,5 @@
 """Histories in files: each format that Jepsen writes, and any character in any value."""
 
-from __future__ import annotations
-
 import json
 from contextlib import nullcontext
 from pathlib import Path

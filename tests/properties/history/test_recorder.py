@@ -1,7 +1,5 @@
 """Histories: recorded, written, read."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

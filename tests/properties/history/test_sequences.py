@@ -1,7 +1,5 @@
 """The queue and the text that share memory, compared with tuples and strings."""
 
-from __future__ import annotations
-
 import itertools
 import random
 import tracemalloc

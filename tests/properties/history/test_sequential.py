@@ -1,7 +1,5 @@
 """Sequential consistency, against its definition."""
 
-from __future__ import annotations
-
 import random
 from itertools import combinations, permutations
 from typing import Any

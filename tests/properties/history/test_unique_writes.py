@@ -1,7 +1,5 @@
 """Verdicts without a search equal those of a search."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The search for an order: compared with all orders, on long histories, and at its limits."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The Byzantine generals: each rule, all executions with one traitor, and the cost."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from typing import Any

@@ -1,7 +1,5 @@
 """Interactive consistency by the Byzantine generals: all have the same vector despite a traitor."""
 
-from __future__ import annotations
-
 from itertools import product
 from typing import Any
 

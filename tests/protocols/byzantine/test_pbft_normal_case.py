@@ -1,7 +1,5 @@
 """PBFT's normal case, rule by rule: Castro and Liskov, OSDI 1999, sections 4.1 and 4.2."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Actor, Byzantine, Effect, Emit, Ignore, Message, Receive, Send, Signed

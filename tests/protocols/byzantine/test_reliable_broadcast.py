@@ -1,7 +1,5 @@
 """Reliable broadcast: the effect of each message, and what one traitor cannot cause."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

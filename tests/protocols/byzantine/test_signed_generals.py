@@ -1,7 +1,5 @@
 """The signed generals: what a lieutenant accepts, and how many traitors they withstand."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The bank and the cash machine of the lecture, "Two Generals in practice"."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

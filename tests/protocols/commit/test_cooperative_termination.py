@@ -1,7 +1,5 @@
 """Cooperative termination, rule by rule: Bernstein, Hadzilacos and Goodman, 1987, section 7.4."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Emit, Ignore, Receive, Send, Start, Timeout

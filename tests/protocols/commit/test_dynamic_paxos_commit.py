@@ -1,7 +1,5 @@
 """Paxos Commit whose participants join: Gray and Lamport, TODS 31(1) 2006, section 6."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

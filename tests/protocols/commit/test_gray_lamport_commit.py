@@ -1,7 +1,5 @@
 """Gray and Lamport's two-phase commit: each rule of the paper, and the state space."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """Paxos Commit, rule by rule: Gray and Lamport, TODS 31(1) 2006, sections 4 and 5."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

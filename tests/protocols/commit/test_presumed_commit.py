@@ -1,7 +1,5 @@
 """Presumed commit, rule by rule: Mohan, Lindsay and Obermarck, TODS 11(4) 1986, section 4."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

@@ -1,7 +1,5 @@
 """Two-phase commit over a replicated log, rule by rule."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

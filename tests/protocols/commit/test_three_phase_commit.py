@@ -1,7 +1,5 @@
 """Three-phase commit, rule by rule: Skeen 1981; Bernstein, Hadzilacos and Goodman, section 7.5."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Emit, Ignore, Map, Network, Receive, Send, Start, Timeout

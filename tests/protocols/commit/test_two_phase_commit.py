@@ -1,7 +1,5 @@
 """Two-phase commit: each step and each failure on the lecture's slides, and the state space."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """Ben-Or's consensus, rule by rule: Ben-Or, PODC 1983, protocol A."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Choice, Choose, Emit, Ignore, Receive, Send, Start

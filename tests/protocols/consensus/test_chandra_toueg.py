@@ -1,7 +1,5 @@
 """Chandra and Toueg's consensus, rule by rule: JACM 43(2) 1996, figure 6."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import CancelTimer, Emit, Ignore, Majority, Receive, Send, Start, Timeout

@@ -1,8 +1,6 @@
 """Command consensus from consensus, step by step: the lecture, "Equivalence of Consensus
 Variants"."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,8 +1,6 @@
 """Flooding consensus, rule by rule: Lynch, Distributed Algorithms, section 6.2.1. The two ways to
 end a round are those of the lecture, "Consensus in Practice II"."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,8 +1,6 @@
 """Interactive consistency from command consensus, and consensus from it: the lecture,
 "Equivalence of Consensus Variants"."""
 
-from __future__ import annotations
-
 from functools import partial
 from math import perm
 

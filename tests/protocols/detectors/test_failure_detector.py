@@ -1,7 +1,5 @@
 """Failure detectors: each rule of the node, what each variant guarantees, and detection time."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

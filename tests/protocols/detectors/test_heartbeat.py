@@ -1,7 +1,5 @@
 """Heartbeats: each rule of the node, and what each variant guarantees."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

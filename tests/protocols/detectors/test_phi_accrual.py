@@ -1,7 +1,5 @@
 """Accrual detectors: φ against its definition, and how a node learns the intervals."""
 
-from __future__ import annotations
-
 import math
 import statistics
 

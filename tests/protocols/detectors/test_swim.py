@@ -1,7 +1,5 @@
 """SWIM: each rule of the node, which news counts, and how soon a failed node is probed."""
 
-from __future__ import annotations
-
 import math
 
 import msgspec

@@ -1,7 +1,5 @@
 """ABCAST by consensus: the reduction of Chandra and Toueg, JACM 43(2) 1996, section 7."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

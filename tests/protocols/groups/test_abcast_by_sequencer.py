@@ -1,7 +1,5 @@
 """ABCAST by a sequencer: Birman, Schiper and Stephenson, TOCS 9(3) 1991."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Skeen's protocol, rule by rule: Birman and Joseph, TOCS 5(1) 1987, section 3.2."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Context, Emit, Ignore, Receive, Send, Start, Timeout, Weighted

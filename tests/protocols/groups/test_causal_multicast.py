@@ -1,7 +1,5 @@
 """Causal multicast, rule by rule: Birman, Schiper and Stephenson, TOCS 9(3) 1991, section 5.1."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Context, Emit, Receive, Send, Start, Timeout, Weighted

@@ -1,7 +1,5 @@
 """Leases: each rule of the roles, and the effect of clocks, pauses and fencing."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

@@ -1,7 +1,5 @@
 """The master lease: each rule, and the effect of clocks and pauses."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Ricart and Agrawala's mutual exclusion, rule by rule: CACM 24(1) 1981, section 2."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

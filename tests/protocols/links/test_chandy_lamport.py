@@ -1,7 +1,5 @@
 """Chandy and Lamport's snapshots, rule by rule: TOCS 3(1) 1985; and the theorem, on random runs."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

@@ -1,7 +1,5 @@
 """Logical clocks, rule by rule: Lamport, CACM 21(7) 1978; Mattern 1989."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 import pytest

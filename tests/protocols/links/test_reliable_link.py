@@ -1,7 +1,5 @@
 """Reliable link: each rule of both ends, its state space in closed form, its cost and its use."""
 
-from __future__ import annotations
-
 from collections import Counter
 from math import ceil, comb
 from typing import Any

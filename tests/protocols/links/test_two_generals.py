@@ -1,7 +1,5 @@
 """Two generals: the rules of each, and the runs in which one of them attacks alone."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Start, Timeout

@@ -1,7 +1,5 @@
 """Paxos, rule by rule: Lamport, Paxos Made Simple, 2001."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

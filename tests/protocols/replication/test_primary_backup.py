@@ -1,7 +1,5 @@
 """Primary and backups, rule by rule: Budhiraja, Marzullo, Schneider and Toueg, 1993."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

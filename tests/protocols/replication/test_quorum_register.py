@@ -1,7 +1,5 @@
 """The quorum register, rule by rule: Attiya, Bar-Noy and Dolev, JACM 42(1) 1995, section 3."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

@@ -1,7 +1,5 @@
 """Read one, write all available, rule by rule; and the effect of a partition."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

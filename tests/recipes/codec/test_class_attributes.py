@@ -14,9 +14,7 @@ from typing import (
     Any,
     ClassVar,
     Final,
-    Generic,
     NamedTuple,
-    TypeVar,
 )
 from uuid import UUID
 
@@ -33,24 +31,22 @@ from support.recipes.releases import (
     shop,
 )
 
-T = TypeVar("T")
-
 
 @dataclass
-class Data(abc.ABC, Generic[T]):
+class Data[T](abc.ABC):  # noqa: B024
     seats: list[T] = field(default_factory=list)
 
 
 @attrs.define
-class Attrs(Generic[T]):
+class Attrs[T]:
     seats: list[T] = attrs.Factory(list)
 
 
-class Struct(msgspec.Struct, Generic[T]):
+class Struct[T](msgspec.Struct):
     seats: list[T] = []
 
 
-class Model(pydantic.BaseModel, Generic[T], extra="forbid"):
+class Model[T](pydantic.BaseModel, extra="forbid"):
     seats: list[T] = []
     _seen: list[int] = []
 

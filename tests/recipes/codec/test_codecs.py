@@ -12,7 +12,16 @@ from dataclasses import dataclass, field, make_dataclass
 from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
 from decimal import Decimal
 from pathlib import Path
-from typing import Annotated, Any, Final, Generic, Literal, NamedTuple, NewType, TypedDict, TypeVar
+from typing import (
+    Annotated,
+    Any,
+    Final,
+    Literal,
+    NamedTuple,
+    NewType,
+    TypedDict,
+    TypeVar,
+)
 from uuid import UUID, uuid4
 from zoneinfo import ZoneInfo
 
@@ -22,7 +31,6 @@ import pydantic
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from typing_extensions import TypeAliasType
 
 from quorate._util.comparison import first_difference
 from quorate.errors import BadMessage, InvalidType, InvalidValue
@@ -88,7 +96,7 @@ class Parcel(msgspec.Struct):
 @dataclass
 class Tree:
     weight: float = 0
-    children: "list[Tree]" = field(default_factory=list)
+    children: list[Tree] = field(default_factory=list)
 
 
 @dataclass
@@ -105,7 +113,7 @@ class Doubled:
 
 
 @dataclass
-class Box(Generic[T]):
+class Box[T]:
     item: T
 
 
@@ -131,13 +139,13 @@ class Account(pydantic.BaseModel, extra="allow"):
     _visits: int = 0
 
 
-class Page(pydantic.BaseModel, Generic[T]):
+class Page[T](pydantic.BaseModel):
     items: list[T]
 
 
 @dataclass
 class Folder:
-    folders: "defaultdict[str, Folder]" = field(default_factory=lambda: defaultdict(Folder))
+    folders: defaultdict[str, Folder] = field(default_factory=lambda: defaultdict(Folder))
 
 
 @dataclass
@@ -145,8 +153,8 @@ class Card:
     id: UUID = field(default_factory=uuid4)
 
 
-Price = TypeAliasType("Price", float)
-Twice = TypeAliasType("Twice", tuple[T, T], type_params=(T,))
+type Price = float
+type Twice[T] = tuple[T, T]
 
 
 def changed(instance: Any, **attributes: Any) -> Any:
@@ -354,7 +362,7 @@ class Status(enum.Enum):
     OTHER = 0
 
     @classmethod
-    def _missing_(cls, value: object) -> "Status":
+    def _missing_(cls, value: object) -> Status:
         member = object.__new__(cls)
         member._name_, member._value_ = "OTHER", value
         return member
@@ -418,7 +426,7 @@ def test_the_deepest_value_that_can_be_stored_can_be_loaded() -> None:
 
 @dataclass(slots=True)
 class Link:
-    rest: "Link | None"
+    rest: Link | None
 
 
 def test_the_deepest_record_can_be_copied() -> None:

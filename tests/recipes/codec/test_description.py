@@ -15,12 +15,10 @@ from decimal import Decimal
 from pathlib import Path
 from typing import (
     Any,
-    Generic,
     Literal,
     NamedTuple,
     NotRequired,
     TypedDict,
-    TypeVar,
 )
 from uuid import UUID, uuid4
 
@@ -44,8 +42,6 @@ from support.recipes.releases import (
     shop,
 )
 
-T = TypeVar("T")
-
 
 def types_of(annotation: Any) -> Any:
     """Return the plain data of the schema of an object that has a list of this type."""
@@ -65,7 +61,7 @@ def choices(name: str, kind: str, *values: str) -> dict[str, Any]:
     return {"type": "choices", "name": name, "kind": kind, "values": [*values]}
 
 
-class Page(pydantic.BaseModel, Generic[T]):
+class Page[T](pydantic.BaseModel):
     item: T
 
 

@@ -2,7 +2,7 @@
 
 import functools
 from dataclasses import InitVar, dataclass
-from typing import Any, Generic, TypedDict, TypeVar
+from typing import Any, TypedDict
 
 import attrs
 import msgspec
@@ -13,8 +13,6 @@ from quorate.errors import BadMessage, InvalidType
 from quorate.recipes.codec import Codec, check_attributes, field_annotations
 from quorate.recipes.codec.record_classes import derived_attributes
 from support.recipes.boards import Task
-
-T = TypeVar("T")
 
 
 def round_trip(value: Any, annotation: Any = None) -> Any:
@@ -131,7 +129,7 @@ def test_a_model_comes_back_with_its_private_defaults_and_all_fields_set() -> No
 
 
 class Early(pydantic.BaseModel):
-    late: "Late"
+    late: Late
 
 
 class Late(pydantic.BaseModel):
@@ -145,27 +143,27 @@ def test_a_model_may_refer_to_a_later_class() -> None:
 def test_a_class_in_a_function_may_refer_to_itself() -> None:
     @dataclass
     class Chain:
-        rest: "Chain | None"
+        rest: Chain | None
 
     assert round_trip(Chain(Chain(None))) == Chain(Chain(None))
 
 
 @dataclass
-class Box(Generic[T]):
+class Box[T]:
     item: T
 
 
 @dataclass
-class Shelf(Box[object], Generic[T]):
+class Shelf[T](Box[object]):
     item: T
     spare: Box
 
 
-class Entry(TypedDict, Generic[T]):
+class Entry[T](TypedDict):
     item: T
 
 
-class Batch(Entry[list[T]], Generic[T]):
+class Batch[T](Entry[list[T]]):
     label: T
 
 

@@ -1,7 +1,5 @@
 """What a member of a group is told in each kind of failure, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

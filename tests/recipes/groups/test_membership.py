@@ -1,7 +1,5 @@
 """Groups, on simulated hosts that fail."""
 
-from __future__ import annotations
-
 import asyncio
 import dataclasses
 import math

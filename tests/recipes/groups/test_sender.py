@@ -1,7 +1,5 @@
 """What the caller of a send is told, and that no failed send is written."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """A function counts as interrupted only once it has seen a request to stop."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time

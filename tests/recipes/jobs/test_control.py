@@ -1,7 +1,5 @@
 """Listing, triggering, pausing, resuming and forgetting jobs, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import Any

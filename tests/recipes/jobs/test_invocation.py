@@ -1,7 +1,5 @@
 """Plain functions as jobs, in real threads and with a real store."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

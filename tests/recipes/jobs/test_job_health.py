@@ -1,7 +1,5 @@
 """Which problems a worker reports for a state of its job, and when they end."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """When the monitor checks a worker, probes the store and writes the heartbeat."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import os

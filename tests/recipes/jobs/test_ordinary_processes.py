@@ -1,7 +1,5 @@
 """Jobs do what ordinary functions do: they fork, use pools, and call `sys.exit`."""
 
-from __future__ import annotations
-
 import pickle
 from pathlib import Path
 

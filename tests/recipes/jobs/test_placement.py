@@ -1,7 +1,5 @@
 """A job stays with one worker, jobs spread, and others step in without queueing for every run."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

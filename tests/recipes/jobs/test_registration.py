@@ -1,7 +1,5 @@
 """One registration serves all jobs of a worker, and a version's definitions are stored once."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -1,7 +1,5 @@
 """Which processes leave their jobs to a child. tests/contrib/frameworks runs the real servers."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from types import FunctionType, SimpleNamespace

@@ -1,7 +1,5 @@
 """A change to a job's state takes effect once, whichever responses are lost."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

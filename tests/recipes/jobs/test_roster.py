@@ -1,7 +1,5 @@
 """Which keys are registrations, and whose registrations a user can see."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import JobKind

@@ -1,7 +1,5 @@
 """Cron expressions: the times they allow, and what happens when clocks change."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from itertools import islice
 from unittest import mock

@@ -1,7 +1,5 @@
 """Jobs that run once for each scheduled time, on simulated hosts that fail."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

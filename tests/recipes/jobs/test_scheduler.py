@@ -1,7 +1,5 @@
 """Registering singletons and jobs with a client, and running them."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from functools import partial

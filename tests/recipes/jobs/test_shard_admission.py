@@ -1,7 +1,5 @@
 """Shards never run beside an exclusive holder of their job's lock, and follow it at a fence."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import sqlite3

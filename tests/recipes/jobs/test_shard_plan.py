@@ -1,7 +1,5 @@
 """The plan that spreads shards evenly, and the stand-ins for workers that do not follow it."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 
@@ -20,7 +18,9 @@ def test_the_plan_is_even_moves_the_fewest_shards_and_survives_its_own_moves() -
         quotas = [share + (rank < extra) for rank in range(len(workers))]
         assert sorted((plan.count(worker) for worker in workers), reverse=True) == quotas
         loads = sorted((owners.count(worker) for worker in workers), reverse=True)
-        assert sum(map(str.__eq__, owners, plan)) == sum(map(min, loads, quotas))
+        assert sum(map(str.__eq__, owners, plan, strict=False)) == sum(
+            map(min, loads, quotas, strict=False)
+        )
         while pending := [shard for shard in range(len(plan)) if owners[shard] != plan[shard]]:
             shard = draw.choice(pending)
             owners[shard] = draw.choice([NOBODY, plan[shard]])

@@ -1,7 +1,5 @@
 """Sharded jobs on simulated hosts: how shards move, fail and stop, and what an operator sees."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

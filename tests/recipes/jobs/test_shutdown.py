@@ -3,8 +3,6 @@
 Each lease lasts an hour, so a lock that is free afterwards was released.
 """
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import time

@@ -1,7 +1,5 @@
 """Which signals count as a request to stop."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Which parameter of a job's function receives the run."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable
 from typing import Any

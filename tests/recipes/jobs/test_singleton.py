@@ -1,7 +1,5 @@
 """A function that runs in one of many workers, on simulated hosts that fail."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import time

@@ -1,7 +1,5 @@
 """The rules by which each scheduled time gets exactly one outcome, and each attempt counts once."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What an operator is told about a job that fails, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

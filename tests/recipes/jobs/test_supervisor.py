@@ -1,7 +1,5 @@
 """A background task is restarted after a failure, unless it is cancelled or denied access."""
 
-from __future__ import annotations
-
 import asyncio
 from itertools import pairwise
 from unittest import mock

@@ -1,7 +1,5 @@
 """An overloaded worker limits its checks of other workers' jobs, and a healthy one does not."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import socket

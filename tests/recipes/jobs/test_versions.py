@@ -1,7 +1,5 @@
 """Which definition of a job is active, and what a worker writes for its own."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The comparison of the time of day with the clocks of the replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from unittest import mock

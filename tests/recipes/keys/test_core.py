@@ -1,7 +1,5 @@
 """The life of a client, when programs end tasks or event loops, or drop the client."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import pickle

@@ -1,7 +1,5 @@
 """The `ttl` of `update` and of a transaction's `put` applies once, and never restarts."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

@@ -1,7 +1,5 @@
 """Within `fenced`, a write takes effect only while the lock is held, or is rejected."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

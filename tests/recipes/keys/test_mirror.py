@@ -1,7 +1,5 @@
 """Mirrors, on simulated hosts that fail."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

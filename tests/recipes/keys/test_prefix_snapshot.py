@@ -1,7 +1,5 @@
 """Snapshots of a prefix, of which the user may read all or only parts."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

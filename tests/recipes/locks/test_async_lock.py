@@ -1,7 +1,5 @@
 """The asyncio lock and semaphore, on simulated hosts that fail."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

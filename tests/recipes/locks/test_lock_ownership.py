@@ -1,7 +1,5 @@
 """Which thread or task sees, releases and waits for each acquisition of a lock."""
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 import threading

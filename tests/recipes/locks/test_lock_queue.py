@@ -1,7 +1,5 @@
 """What locks cost: when nobody else wants them, and when a crowd does."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """More waiters with a limited `wait` arrive than a lock can serve."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """Readers share a lock, and nobody enters beyond the limit of a contender ahead."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 from pathlib import Path

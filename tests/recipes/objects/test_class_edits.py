@@ -1,7 +1,5 @@
 """After any edit of a class, each value keeps its type and its owner, or there is an error."""
 
-from __future__ import annotations
-
 import enum
 import functools
 import operator
@@ -196,7 +194,9 @@ def means_the_same(written: Any, read: Any) -> bool:
         case dict():
             return means_the_same([*written.items()], [*read.items()])
         case list() | tuple():
-            return len(written) == len(read) and all(map(means_the_same, written, read))
+            return len(written) == len(read) and all(
+                map(means_the_same, written, read, strict=False)
+            )
     return written == read
 
 
@@ -454,7 +454,7 @@ def test_no_release_resets_data_and_a_dormant_object_accepts_what_a_busy_one_doe
             release.edit(data.draw, f"name_{number}_{step}")
         try:
             busy.use(release)
-        except (IncompatibleVersion, InvalidValue):
+        except IncompatibleVersion, InvalidValue:
             assert busy.shared.contents() == before
             continue
 

@@ -4,7 +4,7 @@ import asyncio
 import random
 from dataclasses import dataclass, field, make_dataclass
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import attrs
 import msgspec
@@ -29,11 +29,9 @@ from support.recipes.objects import Site, copy_of, on_site
 from support.simulator import World, simulate, start_service
 from support.waiting import HANG_S
 
-T = TypeVar("T")
-
 
 @dataclass
-class Box(Generic[T]):
+class Box[T]:
     content: T
 
 

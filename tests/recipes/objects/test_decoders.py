@@ -1,7 +1,5 @@
 """The short form of the fuzzing campaign, and the faults that the campaign has found."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

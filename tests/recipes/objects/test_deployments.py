@@ -4,8 +4,6 @@ Each release is a module that is compiled from the source below, with or without
 processes are simulated hosts, which are killed and never close their copies.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import itertools

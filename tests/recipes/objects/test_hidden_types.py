@@ -65,7 +65,7 @@ def test_an_object_stores_a_record_whose_members_have_the_names_of_types(client,
 
         @quorate.command
         def set(self, names: set[str], order: Order) -> list[str]:
-            self.orders |= {name: order for name in names}
+            self.orders |= dict.fromkeys(names, order)
             return sorted(names)
 
         def dict(self):

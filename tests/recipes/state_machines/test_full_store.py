@@ -77,7 +77,7 @@ async def test_an_object_whose_log_fills_the_store_keeps_serving(site: Site) -> 
             await book.call(Book.write, number, str(count))
 
     books = [await site.open(Book) for _ in range(3)]
-    await asyncio.gather(*map(write, books, range(3)))
+    await asyncio.gather(*map(write, books, range(3), strict=False))
     assert await books[0].read(lambda book: list(book.pages.values())) == ["39"] * 3
     assert (await site.manifest()).position.entries > 80
 

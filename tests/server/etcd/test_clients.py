@@ -1,7 +1,5 @@
 """Programs that were written for etcd, and their own tests, against a cluster of three."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Connections to the port for etcd's API take turns, and count against the replica's limits."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from unittest import mock

@@ -3,8 +3,6 @@
 `make nightly PART=etcd` runs many more against the newest etcd.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """The guide to etcd's clients, with etcdctl and real replicas that use TLS."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """gRPC on the port for etcd's API: calls, flow control, and clients that break the rules."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

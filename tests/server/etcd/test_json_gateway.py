@@ -1,7 +1,5 @@
 """The JSON gateway: its forms of answers and errors, and requests that it refuses."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from typing import Any

@@ -1,7 +1,5 @@
 """etcd's KV service, and the keys that its clients must not change."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

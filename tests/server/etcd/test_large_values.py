@@ -1,7 +1,5 @@
 """Values of etcd's maximum size, through each kind of client, on replicas that are processes."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json

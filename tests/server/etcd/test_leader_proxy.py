@@ -1,7 +1,5 @@
 """The way from a follower's port for etcd's API to the leader."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """etcd's Lease service."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

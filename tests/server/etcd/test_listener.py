@@ -1,7 +1,5 @@
 """The port for etcd's API on replicas: its settings, its TLS, and its absence."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import ssl

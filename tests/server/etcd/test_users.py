@@ -1,7 +1,5 @@
 """Users and rights behind etcd's API, and the sessions that act for them."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """etcd's Watch service, also with a lost leader and a client that does not read."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

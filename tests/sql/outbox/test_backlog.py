@@ -1,7 +1,5 @@
 """The larger an outbox is, the less often its relay counts the messages."""
 
-from __future__ import annotations
-
 import time
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """`quorate doctor` finds the messages for which no relay exists."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The guide's relay to Celery, with a real worker."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Messages that kill the process of the relay."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import subprocess

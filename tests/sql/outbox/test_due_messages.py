@@ -1,7 +1,5 @@
 """The relay's search for messages: its order, and its cost beside many failed messages."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The outbox on real databases, with slow senders, and relays that are killed and paused."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import random

@@ -1,7 +1,5 @@
 """Which messages a relay may claim while some are suspected of killing it, and which are blamed."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from typing import Any

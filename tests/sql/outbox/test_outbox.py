@@ -1,7 +1,5 @@
 """Sending, relaying and receiving, with each driver and database."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import queue

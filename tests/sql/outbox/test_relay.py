@@ -1,7 +1,5 @@
 """The relay on simulated hosts, in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """The transactions of a relay, and the idle timeout that protects its successor."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import sqlite3

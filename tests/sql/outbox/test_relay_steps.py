@@ -1,7 +1,5 @@
 """The rules of one relay, in virtual time and without a store."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import queue

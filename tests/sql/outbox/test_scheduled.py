@@ -1,7 +1,5 @@
 """Messages for later: `delay`, `at`, `repeat` and `cancel`."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import time

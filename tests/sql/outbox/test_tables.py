@@ -1,7 +1,5 @@
 """The statements on due and scheduled messages, without a relay."""
 
-from __future__ import annotations
-
 import sqlite3
 import time
 from collections.abc import Iterator

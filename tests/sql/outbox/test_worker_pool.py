@@ -1,7 +1,5 @@
 """The workers of a relay: tasks in virtual time, and a thread that the test drives itself."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

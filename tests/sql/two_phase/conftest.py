@@ -1,7 +1,5 @@
 """Fixtures for the tests of atomic commit."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The threads of recovery repeat their tasks, report failures, and end with `stop`."""
 
-from __future__ import annotations
-
 import queue
 import threading
 from collections.abc import Iterator

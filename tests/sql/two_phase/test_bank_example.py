@@ -1,7 +1,5 @@
 """The example of a bank prints what its README says."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """The state of a branch after each response and failure. The dialect is a mock."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock

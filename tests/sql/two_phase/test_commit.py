@@ -1,7 +1,5 @@
 """The commit on connections of psycopg and PyMySQL, and what the caller is told about it."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import threading

@@ -1,7 +1,5 @@
 """How a coordinator starts, connects and stops its parts, which are mocks here."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from typing import Any

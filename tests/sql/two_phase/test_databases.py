@@ -1,7 +1,5 @@
 """The coordinator's own connections, with a mock in place of each dialect."""
 
-from __future__ import annotations
-
 import sqlite3
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A decision in the store is final."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """The steps of one branch in PostgreSQL and MariaDB. test_mysql.py has those of MySQL."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing

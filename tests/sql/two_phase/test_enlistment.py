@@ -1,7 +1,5 @@
 """SQLAlchemy is kept in step with a transaction. The commit is a mock, and the database SQLite."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 from unittest import mock

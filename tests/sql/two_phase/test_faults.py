@@ -1,7 +1,5 @@
 """Transfers between real databases under faults. `make nightly PART=commit` has the long runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

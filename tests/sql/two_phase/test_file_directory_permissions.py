@@ -1,7 +1,5 @@
 """`FileDirectory` follows no link, and keeps the mode of a file that it replaces."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import stat

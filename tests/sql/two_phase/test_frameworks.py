@@ -1,7 +1,5 @@
 """Sessions and connections of SQLAlchemy, asynchronous drivers, and Django."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc
@@ -194,7 +192,7 @@ def test_async_sessions_and_connections(
                     await tx.enlist(session).run_sync(move, account)
 
                 sessions = [AsyncSession(binds={Here: one, There: other}) for _ in range(3)]
-                await asyncio.gather(*map(transfer, sessions, range(3)))
+                await asyncio.gather(*map(transfer, sessions, range(3), strict=False))
             async with one.connect() as here, other.connect() as there:
                 for key in "a", "a", "b":
                     async with coordinator.transaction(key=key) as tx:

@@ -1,7 +1,5 @@
 """What a `with` block raises and reports, for each result of its commit, which is a mock here."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

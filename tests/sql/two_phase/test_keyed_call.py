@@ -1,7 +1,5 @@
 """An idempotency key belongs to one call of a retrying function."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import UserDict
 from dataclasses import dataclass

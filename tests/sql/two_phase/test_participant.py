@@ -1,7 +1,5 @@
 """Participants commit together or not at all, and their decisions are kept until they confirm."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Other processes finish what a dead or paused one began, and delete only finished decisions."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import time

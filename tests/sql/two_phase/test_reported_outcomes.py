@@ -1,7 +1,5 @@
 """What a caller with an idempotency key is told, and what a broken connection does to its pool."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

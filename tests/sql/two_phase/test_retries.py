@@ -1,7 +1,5 @@
 """Idempotency keys, and the decorator that retries."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from typing import Any

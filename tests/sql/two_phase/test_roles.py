@@ -1,7 +1,5 @@
 """PostgreSQL lets only a superuser, or the role that prepared a branch, finish that branch."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 from collections.abc import Iterator

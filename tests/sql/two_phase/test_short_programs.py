@@ -1,7 +1,5 @@
 """A script that is killed in a commit is recovered by its own next run."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,8 +1,6 @@
 """The specification of atomic commit holds, each of its guards is needed, and the obvious design
 is wrong."""
 
-from __future__ import annotations
-
 import pytest
 
 from examples.specs import decision_counters

@@ -1,7 +1,5 @@
 """Tenants that share a store cannot change, or act on, each other's commit decisions."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator

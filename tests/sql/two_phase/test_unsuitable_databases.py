@@ -1,7 +1,5 @@
 """Databases, connections and statements that cannot commit atomically are rejected."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 

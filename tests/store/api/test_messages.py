@@ -1,7 +1,5 @@
 """Frames are found wherever the stream is split, and refused by their length if too long."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

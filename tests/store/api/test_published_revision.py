@@ -1,7 +1,5 @@
 """The file with a folder's revision, and the reads of objects that rely on it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

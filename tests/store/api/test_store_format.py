@@ -1,7 +1,5 @@
 """What a release does with requests that it does not know, or that the store's format lacks."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Fencing tokens rise from one store to the next."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """The conversion of values between programs and the store."""
 
-from __future__ import annotations
-
 import datetime
 import enum
 import math

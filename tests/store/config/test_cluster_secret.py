@@ -1,7 +1,5 @@
 """The connection string of an embedded cluster, and what is derived from it."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pickle

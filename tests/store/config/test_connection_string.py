@@ -1,7 +1,5 @@
 """Connection strings, and that their tokens stay hidden."""
 
-from __future__ import annotations
-
 import os
 import pickle
 from urllib.parse import quote

@@ -1,7 +1,5 @@
 """A program gets its first default store wherever it is tried, and no second one by accident."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

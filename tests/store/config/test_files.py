@@ -1,7 +1,5 @@
 """A replica's configuration, and errors that say what is wrong with it."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

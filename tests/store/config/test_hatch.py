@@ -1,7 +1,5 @@
 """A new default store stays out of what hatch publishes, and changes no other project."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

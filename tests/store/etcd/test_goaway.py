@@ -1,7 +1,5 @@
 """Connections work with a version of h2 that has renamed its private names."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import runpy

@@ -1,7 +1,5 @@
 """Each kind of background work reports why it is not happening, and reports its recovery."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """What a probe concludes from heartbeat files. tests/cli runs it beside real workers."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

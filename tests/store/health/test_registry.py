@@ -1,7 +1,5 @@
 """What the registry logs, and when."""
 
-from __future__ import annotations
-
 import asyncio
 
 from quorate import HealthReason, IncompatibleVersion, PermissionDenied, Unavailable

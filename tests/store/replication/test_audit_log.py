@@ -1,7 +1,5 @@
 """The lines of the audit log: their fields, their windows, and whose changes are written."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

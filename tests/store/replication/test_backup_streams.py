@@ -1,7 +1,5 @@
 """Snapshots that clients read part by part."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import Overloaded

@@ -1,7 +1,5 @@
 """Watches and queued requests are charged to their user, and refunded when they end."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

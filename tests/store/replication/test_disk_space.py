@@ -1,7 +1,5 @@
 """Which writes are admitted as the disk fills."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 from quorate.runtime.node import FULL_DISK_SHARE

@@ -1,7 +1,5 @@
 """What operators learn about replicas that have another store."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The index of watched ranges, against a plain list."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

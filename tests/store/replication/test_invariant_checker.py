@@ -1,7 +1,5 @@
 """How often a simulated replica checks its whole store."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import pytest

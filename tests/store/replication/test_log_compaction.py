@@ -1,7 +1,5 @@
 """When a replica writes a snapshot and truncates its log."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import Callable

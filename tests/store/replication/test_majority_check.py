@@ -1,7 +1,5 @@
 """Which digests stop a replica, and which replica the others name."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from unittest import mock

@@ -1,7 +1,5 @@
 """The events that replicas tell their operators of, on simulated hosts."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """A replica tells a waiter when its key has reached the head of a queue, or has been deleted."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from typing import Any

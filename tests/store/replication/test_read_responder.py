@@ -1,7 +1,5 @@
 """Answers to reads by slow clients."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """The record with which a replica compares its replay."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Snapshots of the store: saved while it changes, read at startup, and fetched by others."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import itertools

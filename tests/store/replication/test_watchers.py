@@ -1,14 +1,12 @@
 """Watches on the leading replica: whole revisions, each once, however slowly clients read."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import weakref
 from collections import deque
 from collections.abc import Callable, Coroutine, Iterator
 from itertools import count
-from typing import Any, ParamSpec
+from typing import Any
 from unittest import mock
 
 import pytest
@@ -31,10 +29,8 @@ from support.system.profiling import CallCounter
 from support.timers import count_timers
 from support.virtual_time import in_virtual_time
 
-P = ParamSpec("P")
 
-
-def in_loop(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
+def in_loop[**P](test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
     @functools.wraps(test)
     def run(*args: P.args, **kwargs: P.kwargs) -> None:
         asyncio.run(test(*args, **kwargs))

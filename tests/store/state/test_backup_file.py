@@ -1,7 +1,5 @@
 """A backup file is either complete or refused."""
 
-from __future__ import annotations
-
 import errno
 from pathlib import Path
 from unittest import mock

@@ -1,7 +1,5 @@
 """The memory limits of the replicas lower the quota and shorten the history."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import Code

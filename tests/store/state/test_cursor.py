@@ -1,7 +1,5 @@
 """A cursor reads a range as it was, while the store changes."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import pytest

@@ -1,7 +1,5 @@
 """The format in the state of a store."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import msgspec

@@ -1,7 +1,5 @@
 """The history of changes: its limits, its compaction, and the recording for watches."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import Code

@@ -1,7 +1,5 @@
 """Each invariant of the store can fail, and a violation stops a replica."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from pathlib import Path

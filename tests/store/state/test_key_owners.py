@@ -1,7 +1,5 @@
 """Each key is charged to its last writer."""
 
-from __future__ import annotations
-
 from quorate.store.api.messages import Delete, Put
 from quorate.store.state.rules import ITEM_BYTES
 from support.store.state.machines import reloaded, run, with_users

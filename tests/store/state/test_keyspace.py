@@ -1,7 +1,5 @@
 """Ranges, pages, the history of changes, and digests."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """A store always keeps an administrator who can log in."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Entries of the log are read as they were written, or not at all."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

@@ -1,7 +1,5 @@
 """The store against a model, a dictionary for each revision, through snapshots and compaction."""
 
-from __future__ import annotations
-
 import operator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Each part of a request is checked. The rules for single keys are tested through the server."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import InvalidArgument, PermissionDenied, Role

@@ -1,7 +1,5 @@
 """What the store charges to each user, and what a user over its quota can still do."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from typing import Any

@@ -1,7 +1,5 @@
 """Sessions make each command count once, and make room for new ones."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

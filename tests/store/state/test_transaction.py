@@ -3,8 +3,6 @@
 `test_model.py` checks what transactions do to keys.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from quorate import Code, Item

@@ -1,7 +1,5 @@
 """The lists of the users' usage and of the leases."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

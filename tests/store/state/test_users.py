@@ -1,7 +1,5 @@
 """The table of users: what each command changes, and which writes in flight it rejects."""
 
-from __future__ import annotations
-
 import math
 
 import pytest

@@ -1,7 +1,5 @@
 """The rules by which a client limits its requests, and rejects calls from its backlog."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.store.transports.backlog import (

@@ -1,7 +1,5 @@
 """The failure detector, with the test as its clock."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.store.transports.failure_detector import Action, FailureDetector

@@ -1,7 +1,5 @@
 """Choosing the kind of store, and adding a kind."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 from pathlib import Path

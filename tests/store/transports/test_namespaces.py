@@ -1,7 +1,5 @@
 """Namespaces. The conformance suite uses them on each kind of store."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 

@@ -1,7 +1,5 @@
 """However much a liar puts into its report, little of it is shown."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Watches that fail, time out and resume."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from unittest import mock

@@ -1,7 +1,5 @@
 """Small tools that several tests of the client share."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

@@ -1,7 +1,5 @@
 """Programs that tests of the client run in processes of their own."""
 
-from __future__ import annotations
-
 import os
 import queue
 import subprocess

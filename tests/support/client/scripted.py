@@ -1,7 +1,5 @@
 """A client whose replicas are played by the test."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import deque

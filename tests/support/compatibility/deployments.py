@@ -1,7 +1,5 @@
 """Stores whose replicas and programs are real processes of the releases that a test chooses."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import subprocess

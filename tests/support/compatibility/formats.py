@@ -1,7 +1,5 @@
 """The formats of messages and records, each with the code that writes and reads it today."""
 
-from __future__ import annotations
-
 import functools
 import json
 import tempfile

@@ -10,8 +10,6 @@ which today's code would stop:
 With DIR in PYTHONPATH, a process runs that release.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -6,8 +6,6 @@ revision, and how often the new command has been accepted and rejected. On SIGTE
 nothing was lost.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import signal

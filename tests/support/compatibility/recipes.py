@@ -1,7 +1,5 @@
 """What objects, state machines, proposals, groups and `FileDirectory` store."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import sqlite3

@@ -17,8 +17,6 @@ commit.json         the tables of atomic commit
 recipes.json        a replicated object with a directory, a proposal, a group and a prepared file
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Measures the rules that decide whether a logged write is accepted."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from itertools import count

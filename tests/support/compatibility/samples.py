@@ -3,8 +3,6 @@
 Captured traffic would miss the rare messages.
 """
 
-from __future__ import annotations
-
 import enum
 import types
 import typing

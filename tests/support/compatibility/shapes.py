@@ -4,8 +4,6 @@ A shape describes each struct, field and member of an enum that can be in a log,
 in a response on which PBFT's replicas must agree.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,13 +1,11 @@
 """Runs the recorded clusters, and describes what a store holds."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import shutil
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from unittest import mock
 
 from quorate import AsyncClient, Compacted
@@ -18,8 +16,6 @@ from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.versions import meaning
 from support.simulator import World, run_seed
 from support.system.bootstrap import serve_on
-
-T = TypeVar("T")
 
 WAIT_S = 60.0
 RUN_S = 60.0
@@ -35,7 +31,7 @@ def connection_of(directory: Path, token: str = ROOT_TOKEN) -> ConnectionString:
     return ConnectionString(tuple(members.clients().values()), members.cluster, credentials)
 
 
-def beside_cluster(
+def beside_cluster[T](
     directory: Path, work: Callable[[World], Awaitable[T]], *, is_recording: bool = False
 ) -> T:
     """Run `work` beside a cluster on simulated hosts, whose addresses and dates never change.

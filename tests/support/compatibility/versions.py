@@ -1,7 +1,5 @@
 """The folders of the recorded versions, and how today's values are compared with theirs."""
 
-from __future__ import annotations
-
 import enum
 import json
 from collections.abc import Iterator

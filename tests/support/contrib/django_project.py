@@ -1,7 +1,5 @@
 """Writes and runs a small Django project. A process can set up Django only once."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The files of deploy/, and the processes that Docker, Kubernetes and systemd would start."""
 
-from __future__ import annotations
-
 import configparser
 import json
 import os

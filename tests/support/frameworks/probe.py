@@ -1,7 +1,5 @@
 """Jobs that record where and when they run. Tests add them to the programs of the guide."""
 
-from __future__ import annotations
-
 import ctypes
 import json
 import os

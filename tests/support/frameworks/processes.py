@@ -1,7 +1,5 @@
 """Real programs in a project's folder, such as servers and workers."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

@@ -1,7 +1,5 @@
 """The programs of the guide to frameworks under real servers, and the hand-over between two."""
 
-from __future__ import annotations
-
 import shutil
 import time
 from pathlib import Path

@@ -4,8 +4,6 @@ Start it with `run_in_namespaces`. Its arguments are the example's folder, and w
 host that numbers the invoices: "stop" or "unplug". It prints what it has seen, as JSON.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

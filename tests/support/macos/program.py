@@ -1,7 +1,5 @@
 """What a user of macOS does first. test_macos.py runs this with the imitation beside it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

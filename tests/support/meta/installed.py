@@ -4,8 +4,6 @@ test_packages.py runs this in environments that have the package and one extra, 
 Each part is named for its extra, and writes to the working directory.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import importlib.util

@@ -1,7 +1,5 @@
 """The package as source text, for the tests that read it."""
 
-from __future__ import annotations
-
 import ast
 import importlib.util
 import re

@@ -1,7 +1,5 @@
 """OM(m) by recursion, as in the paper: without messages, rounds and trees of paths."""
 
-from __future__ import annotations
-
 from functools import cache
 
 ATTACK, RETREAT = "attack", "retreat"

@@ -1,7 +1,5 @@
 """The long-running protocols as a program uses them: how each is built, fed and observed."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass

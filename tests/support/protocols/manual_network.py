@@ -1,7 +1,5 @@
 """A world that a test controls: it decides which messages arrive, and when timers run out."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A cluster of Reconfigurable Multi-Paxos with a leader, controlled step by step."""
 
-from __future__ import annotations
-
 from quorate.kernel import World
 from quorate.protocols import build_world
 from quorate.protocols.paxos.multi_paxos import ReplicaState

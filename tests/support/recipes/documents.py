@@ -1,7 +1,5 @@
 """Runs commands on a `Document`, without a store."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, MutableMapping
 from dataclasses import dataclass, field
 from typing import Any

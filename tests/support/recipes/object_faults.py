@@ -1,7 +1,5 @@
 """Faults for the copies of a replicated object on a `Site`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Awaitable, Callable

@@ -1,7 +1,5 @@
 """Builds the classes of several releases, and lets them share one object without a store."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable
 from copy import deepcopy

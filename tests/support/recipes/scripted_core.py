@@ -1,7 +1,5 @@
 """A stand-in for the core of a client, to test leases and locks without replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

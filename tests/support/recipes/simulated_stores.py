@@ -1,7 +1,5 @@
 """Each kind of store on simulated hosts, for tests of replicated objects."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """A small durable actor, addresses, and disks that fail on demand."""
 
-from __future__ import annotations
-
 import errno
 import os
 

@@ -1,7 +1,5 @@
 """A clock for the scheduler, on which work takes the time that a test says."""
 
-from __future__ import annotations
-
 import time
 from typing import Self
 from unittest import mock

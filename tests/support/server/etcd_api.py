@@ -1,7 +1,5 @@
 """etcd's API on simulated replicas, called from within the process of one of them."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator

@@ -1,7 +1,5 @@
 """A replica with its HTTP port in the test's own process, and a client for HTTP."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """A replica with authentication, without sockets: the test decides when entries are ordered."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from pathlib import Path

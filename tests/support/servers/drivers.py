@@ -3,8 +3,6 @@
 Drivers are imported on demand, because a process that uses one should not pay for all.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import sqlite3

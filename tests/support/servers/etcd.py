@@ -1,7 +1,5 @@
 """A real etcd cluster for tests."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """The proxies that companies put in front of etcd."""
 
-from __future__ import annotations
-
 import re
 import socket
 from collections.abc import Sequence

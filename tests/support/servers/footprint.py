@@ -1,7 +1,5 @@
 """Checks how many sessions and different statements Quorate has in a PostgreSQL server."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Three hosts on one switch, made of Linux namespaces. They need no privileges."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The API server of Kubernetes, without any other part of it, and a client for it."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import secrets

@@ -1,7 +1,5 @@
 """A MariaDB server for tests."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from typing import Any, ClassVar

@@ -1,7 +1,5 @@
 """Cases of parametrized tests, with the marks that their database servers require."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

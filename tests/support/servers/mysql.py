@@ -1,7 +1,5 @@
 """A MySQL server for tests. Debian has no package of it, so only nightly tests may use it."""
 
-from __future__ import annotations
-
 import functools
 import os
 import subprocess

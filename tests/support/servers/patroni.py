@@ -1,7 +1,5 @@
 """A PostgreSQL server that Patroni manages."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import signal

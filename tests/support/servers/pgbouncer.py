@@ -1,7 +1,5 @@
 """PgBouncer in transaction mode, in front of a PostgreSQL server of the tests."""
 
-from __future__ import annotations
-
 import socket
 
 from support.prerequisites import program

@@ -5,8 +5,6 @@ So each process that chooses ports first reserves a block of them, which neither
 pytest nor another run on this machine uses. The blocks lie below the ports that the system assigns.
 """
 
-from __future__ import annotations
-
 import atexit
 import itertools
 import os

@@ -1,7 +1,5 @@
 """PostgreSQL servers for tests: a primary, and a streaming standby that can be promoted."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import signal

@@ -3,8 +3,6 @@
 Replicas of Quorate are run by `LocalCluster` instead, or by `FaultyCluster` if links are to fail.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import os

@@ -1,7 +1,5 @@
 """A supervisor whose replicas run a script of the test."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

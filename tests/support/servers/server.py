@@ -1,7 +1,5 @@
 """A real database server that belongs to the tests, and the databases in it."""
 
-from __future__ import annotations
-
 import abc
 import contextlib
 import itertools

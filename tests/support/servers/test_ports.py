@@ -1,7 +1,5 @@
 """Two processes that run tests never choose the same port."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """The database servers of the tests take settings, and can be paused, killed and restarted."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor, wait
 
 import psycopg

@@ -1,7 +1,5 @@
 """A TCP proxy that breaks connections at chosen requests, silences them, or delays them."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

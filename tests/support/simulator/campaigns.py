@@ -1,14 +1,12 @@
 """Runs a scenario once for each seed, and reports the first seed that fails."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import gc
 import os
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any, TypeVar, overload
+from typing import Any, overload
 
 from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
@@ -18,7 +16,6 @@ from support.simulator.shrinker import shrink
 from support.simulator.single_run import LIMIT_S, SeedRun, run_seed
 
 __tracebackhide__ = True  # pytest shows the user's code only
-T = TypeVar("T")
 SEEDS = 100
 EVENTS_SHOWN = 30
 SEED_VARIABLE = "QUORATE_SEED"
@@ -29,7 +26,7 @@ class Failed(AssertionError):
 
 
 @overload
-def simulate(
+def simulate[T](
     scenario: Program[T], *, seeds: int | Iterable[int] = SEEDS, limit_s: float = LIMIT_S
 ) -> list[SeedRun[T]]: ...
 
@@ -40,7 +37,7 @@ def simulate(
 ) -> Callable[[Program[object]], Callable[..., None]]: ...
 
 
-def simulate(
+def simulate[T](
     scenario: Program[T] | None = None,
     *,
     seeds: int | Iterable[int] = SEEDS,
@@ -104,13 +101,13 @@ def simulate(
     return runs
 
 
-def _collects_tests(scenario: Program[T]) -> bool:
+def _collects_tests[T](scenario: Program[T]) -> bool:
     """Return whether pytest is importing the scenario's module in order to collect its tests."""
     is_collecting = "pytest" in sys.modules and "PYTEST_CURRENT_TEST" not in os.environ
     return is_collecting and scenario.__module__ != "__main__"  # pytest never collects a script
 
 
-def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
+def _as_test[T](scenario: Program[T], **options: Any) -> Callable[..., None]:
     """Wrap a scenario as a test function or method. Parameters after `world` are fixtures."""
 
     @functools.wraps(scenario)
@@ -149,7 +146,7 @@ def _frozen_heap() -> Iterator[None]:
         gc.unfreeze()
 
 
-def _report(run: SeedRun[T], kept: frozenset[int]) -> str:
+def _report[T](run: SeedRun[T], kept: frozenset[int]) -> str:
     lines = [f"seed {run.seed} fails after {run.seconds:.2f} s: {_describe(run.error)}"]
     if kept:
         lines.append("the faults that cause it:")

@@ -1,7 +1,5 @@
 """The clocks of a simulated host, which can drift and jump."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 

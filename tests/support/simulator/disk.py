@@ -1,7 +1,5 @@
 """Faults of the disk of a simulated host."""
 
-from __future__ import annotations
-
 import random
 import shutil
 

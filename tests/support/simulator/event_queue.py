@@ -1,7 +1,5 @@
 """Virtual time: the queue of everything that is due in a simulation, and the log of its events."""
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import random

@@ -1,7 +1,5 @@
 """The faults that simulated hosts can suffer, and `Nemesis`, which injects them at random."""
 
-from __future__ import annotations
-
 import enum
 import random
 from collections import Counter

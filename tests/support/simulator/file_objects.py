@@ -1,7 +1,5 @@
 """The file objects of `open()` on a simulated disk."""
 
-from __future__ import annotations
-
 import io
 import os
 from typing import Any

@@ -5,8 +5,6 @@ the old data. A power loss keeps random sectors of the changed data, and the fir
 file names. One operation can also be made to fail, or to be the last one of its process.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,13 +1,11 @@
 """A simulated host, as tests see it: it runs programs, and suffers faults."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import signal
 from collections.abc import Callable, Collection, Coroutine
 from pathlib import Path
-from typing import Any, TypeVar, TypeVarTuple
+from typing import Any
 
 from support.simulator.clocks import HostClocks
 from support.simulator.disk import HostDisk
@@ -16,9 +14,6 @@ from support.simulator.host_os import error_of
 from support.simulator.network import Network
 from support.simulator.process import Process
 from support.simulator.programs import Programs
-
-T = TypeVar("T")
-Arguments = TypeVarTuple("Arguments")
 
 
 class Host:
@@ -61,7 +56,7 @@ class Host:
         self._programs = Programs(process)
         self._network = network
 
-    def run(
+    def run[*Arguments, T](
         self, program: Callable[[*Arguments], Coroutine[Any, Any, T]], *args: *Arguments
     ) -> asyncio.Future[T]:
         """Run a program on this host, and again after each restart, until it ends.

@@ -1,7 +1,5 @@
 """The operating system of a simulated host: its address, descriptor tables and limits."""
 
-from __future__ import annotations
-
 import errno
 import itertools
 import os

@@ -1,7 +1,5 @@
 """The event loop of a simulated process: asyncio's own, on simulated sockets and virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import heapq
@@ -14,12 +12,11 @@ import weakref
 from collections.abc import Callable, Mapping
 from contextvars import Context
 from functools import partial
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from support.simulator.network import LOOKUP_TIMEOUT_S, Network
 from support.simulator.sockets import Socket
 
-T = TypeVar("T")
 CLOCK_S = 1e-6  # the resolution of a host's clock
 CANNOT_SPAWN = "subprocesses are not supported on a simulated host"
 
@@ -95,7 +92,7 @@ class LoopOwner(Protocol):
         """Note an error that no program handled."""
 
 
-class Ordered(asyncio.Future[T]):
+class Ordered[T](asyncio.Future[T]):
     """A future that has the same hash in every run.
 
     This makes the order of a set of futures, such as one that `asyncio.wait` returns, reproducible.
@@ -113,7 +110,7 @@ class Task(Ordered[Any], asyncio.Task[Any]):
     """A task with the same hash in every run."""
 
 
-class Future(Ordered[T]):
+class Future[T](Ordered[T]):
     """A plain future with the same hash in every run.
 
     Plain futures are numbered separately from tasks. Otherwise, using a future as a key would

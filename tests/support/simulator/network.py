@@ -1,7 +1,5 @@
 """The simulated network: host names, delays and link faults."""
 
-from __future__ import annotations
-
 import errno
 import itertools
 import math

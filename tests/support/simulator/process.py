@@ -1,14 +1,12 @@
 """The process of a simulated host: it runs the event loop and threads, and can crash or pause."""
 
-from __future__ import annotations
-
 import asyncio
 import concurrent.futures
 import errno
 import random
 from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from support.simulator.clocks import HostClocks
 from support.simulator.file_system import FileSystem
@@ -17,8 +15,6 @@ from support.simulator.loop import Loop
 from support.simulator.network import Network
 from support.simulator.sockets import Socket
 from support.simulator.thread_pools import Pools
-
-T = TypeVar("T")
 
 ITERATION_S = 0.000_05  # the virtual duration of one iteration of the event loop
 THREAD_S = 0.000_05  # how long a thread of a pool takes to start a call
@@ -129,7 +125,7 @@ class Process:
         if callable(callback):  # SIG_IGN is not
             self.loop.call_soon_threadsafe(callback, *args)
 
-    def run_scenario(self, scenario: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+    def run_scenario[T](self, scenario: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         """Start the test's own coroutine as a task. An error in the coroutine fails the test."""
         self.loop = Loop(self, self._network)
         self.machine.running = True

@@ -1,11 +1,9 @@
 """The programs of a simulated host, which run again after each restart until they end."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -13,11 +11,10 @@ from support.simulator.loop import Loop, Ordered
 from support.simulator.process import Process
 from support.simulator.thread_pools import settle
 
-T = TypeVar("T")
-Program = Callable[..., Coroutine[Any, Any, T]]
+type Program[T] = Callable[..., Coroutine[Any, Any, T]]
 
 
-class _Result(Ordered[T]):
+class _Result[T](Ordered[T]):
     """The result of a program. Cancelling this future cancels the program."""
 
     awaited = False
@@ -51,7 +48,7 @@ class Programs:
         self._jobs: dict[_Job, None] = {}  # ordered, so that runs are deterministic
         process.on_start = self._launch_all
 
-    def run(self, program: Program[T], args: tuple[Any, ...]) -> asyncio.Future[T]:
+    def run[T](self, program: Program[T], args: tuple[Any, ...]) -> asyncio.Future[T]:
         """Add a program, and start the process if it is down. Returns a future of its result."""
         job = _Job(program, args, _Result(loop=asyncio.get_running_loop()))
         job.ended.on_cancel = partial(self._cancel, job)

@@ -1,7 +1,5 @@
 """The state of one simulated run: its event queue, network, hosts and random faults."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random
@@ -10,7 +8,7 @@ import threading
 import warnings
 from collections.abc import Coroutine, Iterator
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from support.simulator.disk import HostDisk
 from support.simulator.event_queue import EventQueue, SimulationError
@@ -22,7 +20,6 @@ from support.simulator.network import Link, Network
 from support.simulator.process import Process
 
 __tracebackhide__ = True  # pytest shows the user's code only
-T = TypeVar("T")
 CLOSINGS_MAX = 100
 
 SCENARIO = "scenario"  # the host on which the test itself runs
@@ -63,7 +60,7 @@ class Simulation:
         process: Process | None = self.queue.current
         return process if threading.get_ident() == self._thread else None
 
-    def run(self, scenario: Coroutine[Any, Any, T], limit_s: float) -> T:
+    def run[T](self, scenario: Coroutine[Any, Any, T], limit_s: float) -> T:
         """Run a scenario to its end. Raises its error, or SimulationError."""
         queue = self.queue
         task = self._processes[SCENARIO].run_scenario(scenario)

@@ -1,7 +1,5 @@
 """Run the replicated service on simulated hosts, to test programs that use it."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Sequence

@@ -1,25 +1,21 @@
 """The search for the fewest random faults with which a seed still fails."""
 
-from __future__ import annotations
-
 import re
 import sys
 import time
 import traceback
 from collections.abc import Callable
-from typing import TypeVar
 
 from support.simulator.event_queue import SimulationError
 from support.simulator.single_run import SeedRun
 
 __tracebackhide__ = True  # pytest shows the user's code only
-T = TypeVar("T")
 SHRINK_RUNS_MAX = 60
 SHRINK_S = 120.0  # a program that blocks is found only after BLOCKED_S
 _FRAMEWORK_MODULES = sys.stdlib_module_names | {"quorate"}
 
 
-def shrink(
+def shrink[T](
     rerun: Callable[..., SeedRun[T]], run: SeedRun[T], only: frozenset[int] | None
 ) -> tuple[SeedRun[T], frozenset[int]]:
     """Find a run that fails in the same way with as few random faults as possible."""

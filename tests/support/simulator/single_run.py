@@ -1,7 +1,5 @@
 """One run of a scenario, with one seed."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os
@@ -13,7 +11,6 @@ import warnings
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Generic, TypeVar
 
 import msgspec
 
@@ -29,13 +26,12 @@ from support.simulator.watchdog import watched
 from support.simulator.world import World
 
 __tracebackhide__ = True  # pytest shows the user's code only
-T = TypeVar("T")
 LIMIT_S = 3600.0
 _MEMORY = Path("/dev/shm")
 _LOCK = threading.RLock()  # system calls are replaced for all threads at once
 
 
-class SeedRun(msgspec.Struct, Generic[T], frozen=True):
+class SeedRun[T](msgspec.Struct, frozen=True):
     """One run of a scenario: what it returned or raised, and what happened.
 
     Attributes:
@@ -59,7 +55,7 @@ class SeedRun(msgspec.Struct, Generic[T], frozen=True):
     events: list[WorldEvent]
 
 
-def run_seed(
+def run_seed[T](
     scenario: Program[T],
     seed: int,
     only: frozenset[int] | None = None,

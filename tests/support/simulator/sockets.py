@@ -1,7 +1,5 @@
 """Simulated TCP sockets."""
 
-from __future__ import annotations
-
 import errno
 import os
 import selectors

@@ -6,8 +6,6 @@ because the link has healed, or the connection times out (after TCP_USER_TIMEOUT
 about 15 minutes).
 """
 
-from __future__ import annotations
-
 import enum
 import errno
 import zlib

@@ -1,8 +1,7 @@
 """Simulated thread pools."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
 
@@ -43,7 +42,7 @@ class Pools:
         begins = pool not in self._ends
         ends = self._ends.setdefault(pool, [])
         try:
-            if begins:
+            if begins and isinstance(pool, ThreadPoolExecutor):
                 pool._create_worker_context().initialize()
             return partial(settle, future, func(*args, **options), None)
         except BaseException as error:

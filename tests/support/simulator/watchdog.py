@@ -1,7 +1,5 @@
 """The watchdog that ends a run whose program blocks its event loop."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import threading

@@ -1,7 +1,5 @@
 """The simulated world, as a test sees it: hosts, the links between them, and virtual time."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence

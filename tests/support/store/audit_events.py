@@ -1,7 +1,5 @@
 """Collects the audit events of the replicas that run in this process."""
 
-from __future__ import annotations
-
 import json
 import logging
 from typing import Any

@@ -1,7 +1,5 @@
 """Stand-ins for a node and a client, to test the parts of a replica without sockets."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any, cast
 from unittest import mock

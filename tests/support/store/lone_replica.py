@@ -1,10 +1,8 @@
 """One replica of a PBFT cluster without a protocol or a network. The test plays both."""
 
-from __future__ import annotations
-
 import itertools
 from pathlib import Path
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 from msgspec.structs import replace
@@ -26,8 +24,6 @@ from quorate.store.replication.pbft.replicator import PbftReplicator
 from quorate.store.replication.pbft.ticker import time_of_day_ms
 from quorate.store.state.state_machine import StateMachine
 from support.store.fakes import FakeNode, config_of, first_write
-
-M = TypeVar("M", bound=Message)
 
 PEERS = ("n2", "n3", "n4")
 STORE_ID = new_id(1_700_000_000_000, 7)
@@ -109,6 +105,6 @@ class LoneReplica:
             messages.AddToken(hash_token("alice"), "alice", expires),
         )
 
-    def submitted(self, kind: type[M]) -> list[M]:
+    def submitted[M: Message](self, kind: type[M]) -> list[M]:
         """The messages of one kind that were given to the protocol."""
         return [message for message in self.node.submitted if isinstance(message, kind)]

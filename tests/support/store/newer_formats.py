@@ -1,7 +1,5 @@
 """Requests of a newer release, and a way to act like that release within this process."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

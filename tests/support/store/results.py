@@ -1,7 +1,5 @@
 """Results of commands, for tests that play a replica or check a store."""
 
-from __future__ import annotations
-
 from quorate.store.api.messages import Result
 from quorate.store.api.results import WriteResult
 

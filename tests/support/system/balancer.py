@@ -1,7 +1,5 @@
 """A TCP load balancer for simulated hosts, which gives a whole cluster one address."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import deque

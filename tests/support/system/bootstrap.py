@@ -1,7 +1,5 @@
 """Creates the store of replicas that run in the test's own process, without a connection."""
 
-from __future__ import annotations
-
 import asyncio
 import weakref
 from collections.abc import Collection

@@ -1,7 +1,5 @@
 """Replicas of PBFT in the test's own process."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import AsyncIterator, Mapping
 from functools import partial

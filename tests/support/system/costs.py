@@ -1,7 +1,5 @@
 """Makes the work of simulated replicas take virtual time, so that they can be overloaded."""
 
-from __future__ import annotations
-
 import contextlib
 import ssl
 import time

@@ -1,7 +1,5 @@
 """An embedded cluster on loopback, whose hosts are played by the clients of one process."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

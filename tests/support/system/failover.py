@@ -1,7 +1,5 @@
 """Scenarios that measure a failover, and how calm a cluster is without one."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

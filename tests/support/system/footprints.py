@@ -1,7 +1,5 @@
 """The memory, disk space and descriptors of running replicas, and the check that they stay flat."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import statistics

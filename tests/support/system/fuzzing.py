@@ -1,7 +1,5 @@
 """Hypothesis strategies that damage valid input. Random bytes alone rarely pass the first check."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

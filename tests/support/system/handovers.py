@@ -1,7 +1,5 @@
 """Conditions under which a leader is slow, although no other replica would be faster for long."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

@@ -4,8 +4,6 @@ The cluster must make progress, and should reach a rate near to that of the majo
 run measures that rate at its end, after the other replicas have lost their power.
 """
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import itertools
@@ -195,7 +193,7 @@ class Writer:
                 began, succeeded = self._world.now, True
                 try:
                     await client.put("key", bytes(self.value_bytes))
-                except (OutcomeUnknown, Unavailable):
+                except OutcomeUnknown, Unavailable:
                     succeeded = False
                 self._calls.append((began, self._world.now, succeeded))
                 await asyncio.sleep(THINK_S * random.uniform(0.5, 1.5))

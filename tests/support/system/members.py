@@ -1,7 +1,5 @@
 """Changes to the members of a simulated cluster, as an operator makes them."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 from collections.abc import Callable

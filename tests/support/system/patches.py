@@ -1,7 +1,5 @@
 """How a guard is removed from the shipped code, to show that a test misses it."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable
 from typing import Any

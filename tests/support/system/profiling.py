@@ -1,7 +1,5 @@
 """Measures work in function calls, which do not depend on the speed of the machine."""
 
-from __future__ import annotations
-
 import cProfile
 from pathlib import Path
 from typing import Self

@@ -1,7 +1,5 @@
 """Sends a request through a follower of a running cluster, which relays it to the leader."""
 
-from __future__ import annotations
-
 import asyncio
 
 from quorate import LocalCluster

@@ -1,7 +1,5 @@
 """Waiting for the status of a replica, whether real or simulated."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

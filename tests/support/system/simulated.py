@@ -1,7 +1,5 @@
 """The shipped replicas on simulated hosts, their limits, and the faults that strike them."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

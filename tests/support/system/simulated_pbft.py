@@ -1,7 +1,5 @@
 """The shipped replicas of a PBFT cluster on simulated hosts. Some of them may lie."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import sys

@@ -7,8 +7,6 @@ same time on one service, so that their waits overlap, and they share one failur
 To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest -k etcd-pause`.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The catalogue of adversaries: every row links its tests, and they exist."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

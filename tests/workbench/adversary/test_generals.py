@@ -2,8 +2,6 @@
 One traitor does no harm, and one more does. G7 and G8 are tested with the signed generals, G9 with
 reliable broadcast."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable, Iterator
 from itertools import product

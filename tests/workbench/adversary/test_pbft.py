@@ -4,8 +4,6 @@ C1–C5 are attacks by clients, P1–P5 by primaries, B1–B6 by backups; K1–K
 V4–V10 attacks on view changes.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterable
 

@@ -1,7 +1,5 @@
 """PBFT under planned attacks: rows of the catalogue that general strategies do not cover."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

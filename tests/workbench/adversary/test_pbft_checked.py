@@ -1,7 +1,5 @@
 """PBFT during a view change, in every schedule, with a traitor that may say anything."""
 
-from __future__ import annotations
-
 import inspect
 import types
 from itertools import product

@@ -1,7 +1,5 @@
 """The configuration of PBFT that the service runs, simulated under attack and model-checked."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 

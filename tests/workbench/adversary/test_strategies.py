@@ -1,7 +1,5 @@
 """Strategies of adversaries: what each does, and what none can do."""
 
-from __future__ import annotations
-
 import enum
 
 import pytest

@@ -1,7 +1,5 @@
 """A violation is explained from the run alone, for users' properties as for the catalogue's."""
 
-from __future__ import annotations
-
 import functools
 from pathlib import Path
 

@@ -5,8 +5,6 @@ each sender has one vote in each phase, and a replica needs no pre-prepare to fo
 request may get two sequence numbers, and is then skipped at the second.
 """
 
-from __future__ import annotations
-
 from quorate.properties.ordering import Accepted, Executed, Prepared
 from quorate.workbench import Actor, Context, Map, Message, NodeId
 from quorate.workbench.labs.pbft import LAB

@@ -1,7 +1,5 @@
 """Each lab: its skeleton fails, the catalogue's protocol passes, and its mutants fail."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

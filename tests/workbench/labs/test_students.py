@@ -1,7 +1,5 @@
 """The correct solutions of each lab pass, and each mistake fails where grades.toml says."""
 
-from __future__ import annotations
-
 import random
 import tomllib
 from pathlib import Path

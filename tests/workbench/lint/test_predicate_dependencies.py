@@ -1,7 +1,5 @@
 """Both engines judge a property that reads actors the same, whether or not it declares this."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

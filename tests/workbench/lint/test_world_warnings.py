@@ -1,7 +1,5 @@
 """Warnings about likely mistakes that violate no property, with the name that was meant."""
 
-from __future__ import annotations
-
 import time
 from re import fullmatch
 from typing import ClassVar

@@ -1,7 +1,5 @@
 """Every search in a test of the checker is repeated with the other engine, and in reduced form."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Byzantine nodes, which may send any message of a given set at any time."""
 
-from __future__ import annotations
-
 from itertools import combinations, product
 
 import msgspec

@@ -1,7 +1,5 @@
 """The checker on small worlds with known state spaces."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Clocks: time passes for all nodes together, and each clock has its own speed."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

@@ -1,7 +1,5 @@
 """State spaces of known size: of Paxos as in earlier runs, of small worlds as published."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

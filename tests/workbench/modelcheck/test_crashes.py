@@ -1,7 +1,5 @@
 """Crashes between steps, within steps, for good, and repeatedly."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """Both engines on every protocol and every mutant: the same counts, verdicts and lengths."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection
 from typing import Any

@@ -1,7 +1,5 @@
 """Equal values behave equally, or the checker rejects the code that tells them apart."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """When properties are judged, what they see, and what else ends a search."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import ProtocolBug, UsageError

@@ -1,7 +1,5 @@
 """Observers: properties that depend on the order in which different nodes emit their outputs."""
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

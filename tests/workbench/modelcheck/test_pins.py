@@ -1,7 +1,5 @@
 """The helper that compares counts with known ones reports each change."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.protocols import build_world

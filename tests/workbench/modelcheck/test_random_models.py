@@ -5,8 +5,6 @@ has handled, and a specification is unfolded into the tree of its runs. So the r
 rely on equal states behaving equally, which is what the checker assumes.
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Callable, Iterator

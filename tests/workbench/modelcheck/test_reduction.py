@@ -1,7 +1,5 @@
 """Reduced searches: what they may and may not omit, and a comparison on random protocols."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest
@@ -305,7 +303,7 @@ def observed() -> tuple[Property, ...]:
 def test_random_protocols_get_the_same_verdicts(
     rules: tuple[tuple[Rule, ...], ...], network: Network, crashes: int
 ) -> None:
-    puppets = tuple(map(Puppet, NODES, rules))
+    puppets = tuple(map(Puppet, NODES, rules, strict=False))
     world = World(processes=puppets, properties=observed(), network=network, crashes=crashes)
     whole = search(world, keep_going=True, states_max=500)
     assume(whole.stop_reason is None)

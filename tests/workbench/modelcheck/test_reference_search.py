@@ -1,7 +1,5 @@
 """The checker against a simple reference search."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Actor, Context, Network, Output, Stable, World

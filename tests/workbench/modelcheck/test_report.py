@@ -1,7 +1,5 @@
 """What the checker tells a user of Python, and one who interrupts it."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.cli import run

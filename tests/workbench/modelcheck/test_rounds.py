@@ -1,7 +1,5 @@
 """Lock-step rounds: all messages of a round arrive before it ends."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

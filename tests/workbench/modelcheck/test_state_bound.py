@@ -1,7 +1,5 @@
 """`World.within` keeps a search finite, and the verdicts say what it left out."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

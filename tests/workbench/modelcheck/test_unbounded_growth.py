@@ -1,7 +1,5 @@
 """An endless search stops soon without a verdict, and names what keeps growing."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

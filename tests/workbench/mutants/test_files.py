@@ -1,7 +1,5 @@
 """Mutants of actors in a user's own file."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Every mutant is caught by the property that it names."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -4,8 +4,6 @@ tests/protocols/byzantine/pbft/test_pbft_new_view.py also tests the beginning of
 case.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.workbench.mutants import Mutant, find_mutants

@@ -1,7 +1,5 @@
 """The playground's server, and a player on its page."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from typing import TYPE_CHECKING

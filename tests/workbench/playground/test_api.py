@@ -1,7 +1,5 @@
 """The playground's one call: moves, links, verdicts, the checker, and runs from traces."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What the page shows if the player only presses Play."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The page in Chromium, on the local server. tests/meta/test_site.py plays on the built site."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

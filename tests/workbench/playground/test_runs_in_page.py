@@ -1,7 +1,5 @@
 """The page in Chromium keeps the player's run, and says only what is true about it."""
 
-from __future__ import annotations
-
 import re
 import signal
 import subprocess

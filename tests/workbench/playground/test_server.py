@@ -1,7 +1,5 @@
 """What the playground's server refuses."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.workbench.playground.server import PlaygroundServer

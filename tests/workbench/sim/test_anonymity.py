@@ -1,7 +1,5 @@
 """Nodes with and without names, multicast built on unicast, and randomness within nodes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

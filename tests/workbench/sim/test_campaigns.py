@@ -1,7 +1,5 @@
 """Many seeds: the result depends neither on the number of processes nor on their order."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from concurrent.futures import BrokenExecutor, Executor, Future, ThreadPoolExecutor

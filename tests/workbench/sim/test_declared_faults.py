@@ -1,7 +1,5 @@
 """Checker and simulator agree on a user's file: the world defines which faults are possible."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

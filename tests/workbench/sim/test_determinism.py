@@ -1,7 +1,5 @@
 """A seed gives the same run in every process, with every hash seed and in every Python."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Disk faults: their effects, their detection during recovery, and the result without detection."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Runs without randomness: faults occur exactly where specified, or the run is refused."""
 
-from __future__ import annotations
-
 import re
 
 import msgspec

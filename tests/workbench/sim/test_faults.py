@@ -1,7 +1,5 @@
 """Fault settings: which values are valid, and what each seed draws."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """A FIFO link keeps its own order and no more, under every fault and in a shrunk trace."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

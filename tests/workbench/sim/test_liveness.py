@@ -1,8 +1,6 @@
 """For both engines, `eventually` means "from some point on". A property that keeps changing has no
 such point. A run that comes to rest is judged by its end."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """Links: the delivery of messages, and every kind of fault."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

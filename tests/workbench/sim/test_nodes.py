@@ -1,7 +1,5 @@
 """Nodes: timers, clocks, disks, crashes and pauses, and what survives them."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Any
 

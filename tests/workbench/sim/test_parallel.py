@@ -1,7 +1,5 @@
 """Campaigns over a Dask cluster: a real scheduler and two workers, each a process of its own."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

@@ -1,7 +1,5 @@
 """A probe contradicts a decision that is not durable, and leaves any other walk as it was."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A trace can be replayed, and a manipulated trace is refused."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

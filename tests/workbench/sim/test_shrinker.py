@@ -1,7 +1,5 @@
 """Failing traces become small, still fail in the same way, and show the necessary faults."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A seed decides everything, and a run judges every kind of property."""
 
-from __future__ import annotations
-
 import gc
 
 import msgspec

@@ -1,7 +1,5 @@
 """Many seeds of every protocol: it is safe during faults, and makes progress after them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Timing models: the guarantee of each, and that it does not hold without the model."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

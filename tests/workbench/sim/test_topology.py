@@ -1,7 +1,5 @@
 """Networks that are graphs: their shapes, their routes, and the deadlock of bounded links."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

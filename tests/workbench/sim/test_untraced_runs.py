@@ -1,7 +1,5 @@
 """A run without a trace skips bookkeeping, and gives the same results as a traced one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Walks find deep violations, and only those that the model of their world allows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

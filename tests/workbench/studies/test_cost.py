@@ -3,8 +3,6 @@
 Each function below follows the text of its paper and counts messages, without using a formula.
 """
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Aggressive and timid leaders: how long rivals take to decide."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

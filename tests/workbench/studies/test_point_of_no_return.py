@@ -1,7 +1,5 @@
 """The point of no return: the step that fixes the decision."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

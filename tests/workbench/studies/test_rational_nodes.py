@@ -1,7 +1,5 @@
 """Which protocols are equilibria: which work a rational node can skip without a loss."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.protocols import build_world

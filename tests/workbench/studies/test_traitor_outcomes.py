@@ -1,7 +1,5 @@
 """The computed outcomes that traitors can cause equal those of real lieutenants for each lie."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterable
 from itertools import permutations, product

@@ -1,7 +1,5 @@
 """The cost of uniform delivery: what the study shows."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The cost of a run, measured on its diagram."""
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Message, NodeId, Process, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.workbench.traces.cost import measure

@@ -1,7 +1,5 @@
 """The space-time diagram: messages from sender to receiver, and the causal order of steps."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import msgspec

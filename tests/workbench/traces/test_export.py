@@ -1,7 +1,5 @@
 """Every export format, checked against its own rules by independent readers."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter as Tally

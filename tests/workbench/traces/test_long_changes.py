@@ -1,7 +1,5 @@
 """A change within a long value is described by the changed part."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Actor, Ballot, Map, Start

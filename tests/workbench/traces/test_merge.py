@@ -1,7 +1,5 @@
 """Recordings of several nodes, merged in a possible order."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

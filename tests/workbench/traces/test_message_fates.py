@@ -1,7 +1,5 @@
 """Diagrams tell a lost message from one in transit, and from one that a traitor received."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The diagram as text: what it shows, and that it reports what it omits."""
 
-from __future__ import annotations
-
 import re
 
 import msgspec

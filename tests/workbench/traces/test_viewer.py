@@ -1,7 +1,5 @@
 """The page of a run in a browser: what it draws, and how it reacts to mouse and keyboard."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Copies keys from a running etcd, as of one revision. Nothing is written to that etcd."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import AsyncIterator

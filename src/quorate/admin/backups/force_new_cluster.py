@@ -5,8 +5,6 @@ replica would recover it. The result can lack acknowledged writes that only the 
 Only a few fields of a log are decoded, so this also reads logs on which a replica does not start.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -1,7 +1,5 @@
 """Waits for the responses on a link that carries one request at a time, as a backup's link does."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -5,8 +5,6 @@ responses give the store's digest. The store is then fetched by state transfer, 
 replica would fetch it: each chunk is verified against that digest.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time
@@ -62,7 +60,7 @@ async def copy_store(
                 async with asyncio.timeout(left_s):
                     link, digest = await _begin(connector)
                 return link.cluster, await _fetch(link, digest, on_progress)
-            except (TimeoutError, Abandoned):
+            except TimeoutError, Abandoned:
                 await asyncio.sleep(RETRY_S)
         problem = connector.problem or "too few replicas responded"
     finally:

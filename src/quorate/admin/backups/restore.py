@@ -1,7 +1,5 @@
 """Restores a backup: to a new folder, to a new cluster, or to the cluster that it came from."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Retires a store whose data is about to move elsewhere, so that it never grants another lock."""
 
-from __future__ import annotations
-
 from quorate.errors import UsageError
 from quorate.store.api import key_layout, messages
 from quorate.store.api.errors import StoreRetired

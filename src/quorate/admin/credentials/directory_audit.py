@@ -4,8 +4,6 @@ A certificate is issued without any replica, and a revocation or rotation reache
 changed file. Only the command itself knows who has run it, and where.
 """
 
-from __future__ import annotations
-
 import os
 import socket
 from pathlib import Path

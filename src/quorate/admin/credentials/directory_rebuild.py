@@ -1,7 +1,5 @@
 """Rebuilds the directory of `quorate init` from the files of the replicas, after it was lost."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from msgspec.structs import replace

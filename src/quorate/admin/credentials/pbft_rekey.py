@@ -4,8 +4,6 @@ Source: Castro and Liskov, TOCS 20(4) 2002, section 7. The operator's key takes 
 paper's secure coprocessor, and the operator that of its watchdog timer.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

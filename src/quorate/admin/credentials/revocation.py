@@ -1,7 +1,5 @@
 """Revokes certificates, by listing their IDs in the configuration of each replica."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Distributes changed credentials from the directory of `quorate init` to the running replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Collection

@@ -5,8 +5,6 @@ it. Two steps apart, they do not: a replica that has switched to the new secret 
 that has not added it. Hence no step begins before all replicas have taken the previous one.
 """
 
-from __future__ import annotations
-
 import enum
 import secrets
 from collections.abc import Callable, Collection

@@ -1,7 +1,5 @@
 """The HTTP side of the dashboard: its routes, and the checks that each request must pass."""
 
-from __future__ import annotations
-
 import hmac
 from http import HTTPStatus
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The part of the dashboard that comes from the reports of the replicas, and needs no leader."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The verdict in the dashboard's header, which summarizes the findings of `quorate doctor`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

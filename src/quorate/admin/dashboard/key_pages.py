@@ -1,7 +1,5 @@
 """The pages of the dashboard's panel of keys."""
 
-from __future__ import annotations
-
 import codecs
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Serves the dashboard on the loopback interface, in a thread of its own."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import socket

@@ -4,8 +4,6 @@ A new panel needs an entry in `VIEWS`, a section with that id in static/index.ht
 of `Panel` (static/panel.js) in the list of static/main.js.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from itertools import groupby
 from typing import Any

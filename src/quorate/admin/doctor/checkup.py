@@ -1,7 +1,5 @@
 """Runs all checks of a store. Both `quorate doctor` and the dashboard judge health by them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager
 

@@ -1,7 +1,5 @@
 """Finds the problems of a cluster in the status reports of its replicas."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import permutations
 from statistics import median_low

@@ -1,7 +1,5 @@
 """Collects the status of a running cluster, and passes it to the diagnostic rules."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

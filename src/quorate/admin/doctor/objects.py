@@ -1,7 +1,5 @@
 """Finds the problems of replicated objects and state machines, in any kind of store."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from quorate._util.sizes import format_size
@@ -30,7 +28,7 @@ async def read_usages(client: AsyncClient, *, verifies: bool) -> list[ObjectUsag
         return []
     try:
         info = await client.info()
-    except (PermissionDenied, Unsupported):
+    except PermissionDenied, Unsupported:
         return [ObjectUsage(summary, 0, 0) for summary in summaries]
     return [ObjectUsage(summary, info.used_bytes, info.quota_bytes) for summary in summaries]
 

@@ -1,7 +1,5 @@
 """Finds messages that no relay will deliver. Only their database knows of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from quorate.admin.doctor.findings import Finding, FindingCode

@@ -5,13 +5,10 @@ replica, so a replica with another value is faulty. A faulty replica can evade t
 reporting truthfully, but it cannot get a correct replica blamed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from itertools import combinations
 from statistics import median_low
-from typing import TypeVar
 
 from quorate.admin.doctor.cluster import (
     MISSING_ADVICE,
@@ -33,8 +30,6 @@ TOO_MANY_ADVICE = (
     "more replicas are faulty than this cluster tolerates; stop its clients, and restore a backup "
     "into a new cluster"
 )
-
-ValueT = TypeVar("ValueT", bound=Hashable)
 
 
 def diagnose_byzantine(
@@ -107,7 +102,7 @@ def _recover(node: str) -> str:
     return f"reinstall its host, and run `quorate recover {node}`"
 
 
-def agreed(values: Mapping[str, ValueT], faults_max: int) -> list[ValueT]:
+def agreed[ValueT: Hashable](values: Mapping[str, ValueT], faults_max: int) -> list[ValueT]:
     """Return the values that f + 1 replicas report. A healthy cluster has at most one."""
     return [value for value, count in Counter(values.values()).items() if count > faults_max]
 

@@ -1,7 +1,5 @@
 """Finds the problems of a store in PostgreSQL, and of the server that keeps it."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Names the replicas whose disks or links are slow, for `quorate doctor` and `quorate status`."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Brings a connection string, and the files that hold it, up to date with a cluster's members."""
 
-from __future__ import annotations
-
 import stat
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Updates the files of members on this machine when a member is added, removed or replaced."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Asks the leader to change a cluster's membership, and retries across leader changes."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 

@@ -1,7 +1,5 @@
 """Deletes the stored fields that a class lacks, for `quorate objects remove-fields`."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple

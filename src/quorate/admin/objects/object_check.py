@@ -1,7 +1,5 @@
 """Checks whether stored objects fit a class, for `quorate objects check`. Nothing is written."""
 
-from __future__ import annotations
-
 import enum
 import traceback
 

@@ -1,7 +1,5 @@
 """The JSON file of `quorate objects export`, and how it is made from a store or from a backup."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Puts an exported object or state machine back into a store, while programs run."""
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

@@ -1,7 +1,5 @@
 """Creates the store of a cluster whose replicas are all running, and have no data."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import Counter

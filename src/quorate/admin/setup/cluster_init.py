@@ -1,7 +1,5 @@
 """Writes the files of a new cluster: configurations, certificates and the connection string."""
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

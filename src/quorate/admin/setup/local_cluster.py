@@ -1,7 +1,5 @@
 """A cluster of replica processes on this machine, for programs and notebooks."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Creates the configuration files of a new cluster on this machine."""
 
-from __future__ import annotations
-
 import contextlib
 import importlib.util
 import logging
@@ -162,7 +160,9 @@ def _create(directory: Path, settings: _Settings, http: bool, token: bool) -> li
             address(at)[1] for replica in replicas.values() for at in (replica.peer, replica.client)
         }
         taken |= {port + ETCD_PORT_OFFSET for port in taken}
-        cluster.configs = list(map(with_http, cluster.configs, _free_ports(len(replicas), taken)))
+        cluster.configs = list(
+            map(with_http, cluster.configs, _free_ports(len(replicas), taken), strict=False)
+        )
     elif http:
         cluster.configs = list(map(with_http, cluster.configs))
     files = [directory / f"{node}.toml" for node in replicas]

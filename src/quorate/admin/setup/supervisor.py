@@ -1,7 +1,5 @@
 """Starts, watches and stops the replica processes of a cluster on this machine."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno
@@ -16,7 +14,7 @@ import weakref
 from collections.abc import Callable, Coroutine, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import Any, BinaryIO, ClassVar, TypeVar
+from typing import Any, BinaryIO, ClassVar
 
 from quorate._platform.process_info import start_time
 from quorate._platform.processes import CAN_FORK, OWN_GROUP, ask_to_stop, python
@@ -39,7 +37,6 @@ from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import collect_reports
 
 log = logging.getLogger(__name__)
-T = TypeVar("T")
 
 LEADER_TIMEOUT_S = 30.0
 STOP_TIMEOUT_S = 10.0
@@ -392,7 +389,7 @@ def _is_running(config: Config, credentials: Credentials) -> bool:
     return False
 
 
-def _run_in_thread(work: Coroutine[Any, Any, T]) -> T:
+def _run_in_thread[T](work: Coroutine[Any, Any, T]) -> T:
     """Like `asyncio.run`, but also if this thread already runs an event loop."""
     with ThreadPoolExecutor(1) as thread:
         return thread.submit(asyncio.run, work).result()

@@ -1,7 +1,5 @@
 """Backups: `quorate backup`, `verify-backup`, `restore` and `raise-tokens`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

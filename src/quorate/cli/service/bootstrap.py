@@ -1,7 +1,5 @@
 """`quorate bootstrap`: creates the store of a new cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

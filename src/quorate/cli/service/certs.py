@@ -1,7 +1,5 @@
 """Certificates: `quorate cert renew`, `issue` and `list`."""
 
-from __future__ import annotations
-
 import contextlib
 from datetime import timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The client through which a command uses the store."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Parses the database URLs that commands accept, and keeps their passwords out of messages."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re
@@ -72,7 +70,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
     """Exit with a message if a driver raises an error, or cannot parse a URL."""
     try:
         yield
-    except (UsageError, Exit):
+    except UsageError, Exit:
         raise
     except Exception as error:
         is_of_driver = type(error).__module__.partition(".")[0] in DRIVERS

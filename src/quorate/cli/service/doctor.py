@@ -1,7 +1,5 @@
 """`quorate doctor`: diagnoses the problems of a cluster, and suggests fixes."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from typing import Annotated

@@ -1,7 +1,5 @@
 """`quorate import`: copies keys from a running etcd."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Annotated
 

@@ -1,7 +1,5 @@
 """The exit codes of client commands, and how they report the errors of the service."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """`quorate objects remove-fields`: deletes the stored fields that a class does not have."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """`quorate health`: a probe for the worker processes of one container."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Annotated
 

@@ -1,7 +1,5 @@
 """Commands on the size of the store: `quorate limits` and `compact`."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 import msgspec

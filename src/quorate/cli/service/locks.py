@@ -1,7 +1,5 @@
 """`quorate lock` runs a command while holding a lock; `quorate locks` lists the locks."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

@@ -1,7 +1,5 @@
 """`quorate objects call`: runs one command of an object, as a program would."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import sys

@@ -1,11 +1,9 @@
 """`quorate objects` and its subcommands: inspect, export, import and delete objects."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Coroutine
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 from msgspec.structs import asdict
 
@@ -34,7 +32,6 @@ from quorate.store.api.values import qualified_name
 from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.namespaces import checked_namespace, default_namespace
 
-T = TypeVar("T")
 Name = Annotated[str, Argument(help="The name of the object.")]
 
 STATE_BYTES_SHOWN = 2000
@@ -227,5 +224,5 @@ def delete_command(
         terminal.say(f"Deleted {name}.")
 
 
-def _run(client: Client, name: str, work: Callable[[MachineLog], Coroutine[Any, Any, T]]) -> T:
+def _run[T](client: Client, name: str, work: Callable[[MachineLog], Coroutine[Any, Any, T]]) -> T:
     return loop_of(client).call(work(MachineLog(core_of(async_client_of(client)), name, None)))

@@ -1,11 +1,9 @@
 """`quorate outbox`: list, retry and discard the messages of an outbox, directly in its database."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Awaitable, Callable
 from datetime import datetime
-from typing import Annotated, Any, NamedTuple, TypeVar
+from typing import Annotated, Any, NamedTuple
 
 from click.exceptions import Exit
 
@@ -23,7 +21,6 @@ from quorate.sql.outbox.schema import SCHEDULED, explaining_missing_tables
 from quorate.sql.outbox.table import NEVER, MessageTable
 from quorate.sql.sources import connector
 
-T = TypeVar("T")
 TEXT_MAX = 200
 IDLE_S = 60
 
@@ -215,7 +212,7 @@ def _change(
     return 0 if all(outcome.is_done for outcome in changes) else NOT_FOUND
 
 
-def _in_transaction(
+def _in_transaction[T](
     database: str | None,
     outbox: str,
     work: Callable[[MessageTable, ScheduledTable], Awaitable[T]],

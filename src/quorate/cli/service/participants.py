@@ -1,7 +1,5 @@
 """The options with which `quorate tx` finds the participants of two-phase commit."""
 
-from __future__ import annotations
-
 import os
 import pkgutil
 import sys

@@ -1,7 +1,5 @@
 """Commands that require the operator key of a Byzantine cluster: `recover` and `cert sign`."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path

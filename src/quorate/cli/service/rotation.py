@@ -1,7 +1,5 @@
 """Commands that change the credentials of a running cluster: `rotate`, and parts of `cert`."""
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import subprocess

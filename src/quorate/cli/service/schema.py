@@ -1,7 +1,5 @@
 """`quorate schema`: the SQL that prepares a PostgreSQL database for stores."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from quorate._util import terminal

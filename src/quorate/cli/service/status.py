@@ -1,7 +1,5 @@
 """`quorate status`, with one row for each replica, and `raise-format`."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Annotated
 

@@ -1,7 +1,5 @@
 """`quorate tx`: inspect and resolve two-phase transactions that are in doubt."""
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import time

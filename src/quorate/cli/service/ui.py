@@ -1,7 +1,5 @@
 """`quorate ui`: the dashboard in the browser."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from typing import Annotated

@@ -1,7 +1,5 @@
 """Imports the user's module that an argument such as `app:client` names."""
 
-from __future__ import annotations
-
 import importlib
 import os
 import sys

@@ -1,7 +1,5 @@
 """`quorate worker`: runs the singletons and scheduled jobs of a module."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -1,7 +1,5 @@
 """The command `quorate bench cost`."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable, Iterator, Sequence
 from typing import Annotated, Any

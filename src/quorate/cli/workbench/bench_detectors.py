@@ -1,7 +1,5 @@
 """The quality and the classes of all failure detectors: `quorate bench detectors`."""
 
-from __future__ import annotations
-
 from itertools import product
 from typing import Annotated
 

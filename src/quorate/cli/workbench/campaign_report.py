@@ -1,7 +1,5 @@
 """Runs many seeds for `quorate simulate`, for one protocol or for all, and prints the results."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Collection, Sequence
 from concurrent.futures import Executor

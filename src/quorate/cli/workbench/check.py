@@ -1,7 +1,5 @@
 """Exhaustive checking: `quorate check`."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 from quorate._util.parameters import Argument, Json, Option

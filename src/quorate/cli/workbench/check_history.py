@@ -1,7 +1,5 @@
 """Checking a recorded history: `quorate check-history`."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Sequence

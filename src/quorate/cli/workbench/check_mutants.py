@@ -1,7 +1,5 @@
 """`quorate check --mutants`: checks that each mutant violates the expected property."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The line that shows the progress of `quorate check`."""
 
-from __future__ import annotations
-
 import time
 
 from quorate._platform.process_info import resident_bytes

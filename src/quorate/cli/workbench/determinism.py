@@ -1,7 +1,5 @@
 """The warning for a user's protocol that behaves differently in each process."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Warnings about the parts of a user's file that a check or a simulation of a world leaves out."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,10 +1,8 @@
 """The command `quorate flp`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Annotated, Any, Protocol, TypeVar
+from typing import Annotated, Any, Protocol
 
 from quorate._platform import shell
 from quorate._util import terminal
@@ -137,10 +135,7 @@ class _Jsonable(Protocol):
     def to_json(self) -> dict[str, Any]: ...
 
 
-Result = TypeVar("Result", bound=_Jsonable)
-
-
-def _print(
+def _print[Result: _Jsonable](
     result: Result, show: Callable[[Result], None], run: Trace | None, path: Path | None, json: bool
 ) -> None:
     if path is not None and run is not None:

@@ -1,7 +1,5 @@
 """Graded labs: `quorate lab`, `quorate lab start` and `quorate lab grade`."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from importlib.util import find_spec

@@ -4,8 +4,6 @@ The parent never imports the solution. Drawing a failing run executes the studen
 so the child does that too, and sends back only text.
 """
 
-from __future__ import annotations
-
 import contextlib
 import io
 import logging
@@ -99,7 +97,7 @@ class LabWorker:
                     "or raise --timeout on a slow machine"
                 )
             result = connection.recv()
-        except (EOFError, OSError):
+        except EOFError, OSError:
             process.join(1)
             self.close()
             raise SolutionError(

@@ -1,7 +1,5 @@
 """The command `quorate lecture`."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from difflib import SequenceMatcher

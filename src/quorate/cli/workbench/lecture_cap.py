@@ -1,7 +1,5 @@
 """The experiment of `quorate lecture cap`, which --live, --runs or --plot starts."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Annotated
 

@@ -1,7 +1,5 @@
 """`quorate replay --model`: checks whether a specification allows the log of a running system."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from json import loads
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The command `quorate play`."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The catalogue: `quorate protocols`, `quorate show`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Annotated, Any
 

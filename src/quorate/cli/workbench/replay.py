@@ -1,7 +1,5 @@
 """Running a recorded trace again: `quorate replay`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Annotated
 

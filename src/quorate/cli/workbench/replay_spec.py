@@ -1,7 +1,5 @@
 """`quorate replay` for the trace of a specification."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from quorate._util import terminal

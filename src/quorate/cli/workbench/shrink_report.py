@@ -1,7 +1,5 @@
 """The report on a failing trace that was shrunk."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Seeded runs in virtual time: `quorate simulate`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Annotated, Any
 

@@ -1,7 +1,5 @@
 """`quorate simulate --scenario`: runs a scenario, and prints its story and its diagram."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Mapping
 from pathlib import Path

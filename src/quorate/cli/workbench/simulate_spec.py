@@ -1,7 +1,5 @@
 """`quorate simulate` for specifications: random walks."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from quorate._platform import shell

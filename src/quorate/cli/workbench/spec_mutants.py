@@ -1,7 +1,5 @@
 """`--mutants` for specifications: checks that a search or random walks catch each mutant."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any

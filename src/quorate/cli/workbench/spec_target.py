@@ -1,7 +1,5 @@
 """The specification that a command was given: its file, its mutant and its constants."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -4,8 +4,6 @@ Django keeps both for each thread. A view in Auckland computes `timezone.localda
 and without this module, its command would store January 31, the day in the default time zone.
 """
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The lease of the blocking client."""
 
-from __future__ import annotations
-
 from types import TracebackType
 from typing import Self
 

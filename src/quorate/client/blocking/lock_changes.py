@@ -1,7 +1,5 @@
 """The changes of a lock, for the blocking client."""
 
-from __future__ import annotations
-
 from quorate.client.blocking.stream import BlockingStream
 from quorate.recipes.locks.lock_state import LockState
 

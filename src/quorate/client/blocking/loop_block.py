@@ -1,20 +1,15 @@
 """Keeps an `async with` block open on the client's event loop for the time of a `with` block."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
-from typing import Generic, TypeVar
 
 from quorate._util.fork import this_process
 from quorate._util.with_statement import WithStatement
 from quorate.client.blocking.loop_thread import LoopThread
 from quorate.store.api.errors import ServiceError, Unavailable
 
-T = TypeVar("T")
 
-
-class LoopBlock(Generic[T]):
+class LoopBlock[T]:
     """One use of an asynchronous context manager, which ends even if its thread is interrupted.
 
     Only the event loop records whether the block is open, because no signal handler runs there.

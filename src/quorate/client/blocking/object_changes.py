@@ -1,13 +1,10 @@
 """The changes of a replicated object, for the blocking client."""
 
-from __future__ import annotations
-
-from quorate.client.async_object_changes import T
 from quorate.client.blocking.stream import BlockingStream
 from quorate.recipes.objects.object_change import ObjectChange
 
 
-class ObjectChanges(BlockingStream[ObjectChange[T]]):
+class ObjectChanges[T](BlockingStream[ObjectChange[T]]):
     """The state of a replicated object and then its changes, for a `for` loop, `next` or `poll`.
 
     Created by `Replicated.changes`.

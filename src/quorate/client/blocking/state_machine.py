@@ -1,18 +1,17 @@
 """The replicated state machine of the blocking client."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
-from typing import Concatenate, Generic, Self
+from typing import Concatenate, Self
 
 from quorate.client.assignment_guard import AssignmentGuard
-from quorate.client.async_state_machine import AsyncReplicatedMachine, P, R, S
+from quorate.client.async_state_machine import AsyncReplicatedMachine
 from quorate.client.blocking.loop_thread import LoopThread
+from quorate.recipes.state_machines.interface import StateMachine
 from quorate.store.api.errors import Unavailable
 
 
-class ReplicatedMachine(AssignmentGuard, Generic[S]):
+class ReplicatedMachine[S: StateMachine](AssignmentGuard):
     """This process's copy of a replicated state machine. This API is provisional.
 
     Created by `Client.state_machine`.
@@ -75,7 +74,7 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
         """
         return self._loop.write(self._async.submit(command))
 
-    def read(
+    def read[**P, R](
         self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
         """Read the latest state of the machine.
@@ -101,7 +100,7 @@ class ReplicatedMachine(AssignmentGuard, Generic[S]):
         """
         return self._loop.call(self._async.read(function, *args, **kwargs))
 
-    def read_local(
+    def read_local[**P, R](
         self, function: Callable[Concatenate[S, P], R], /, *args: P.args, **kwargs: P.kwargs
     ) -> R:
         """Read this process's copy, without I/O once it is loaded. This works during an outage.

@@ -1,7 +1,5 @@
 """The users, roles and tokens of a cluster, for blocking code."""
 
-from __future__ import annotations
-
 import builtins
 from collections.abc import Iterable
 

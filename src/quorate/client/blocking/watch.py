@@ -1,7 +1,5 @@
 """The watch of the blocking client."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The pages in Django's admin on which operators see and control jobs and dead messages."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any

@@ -1,7 +1,5 @@
 """Reads the settings `QUORATE` and `QUORATE_COORDINATOR`: constructor arguments, in upper case."""
 
-from __future__ import annotations
-
 import contextlib
 import difflib
 import functools
@@ -9,7 +7,7 @@ import os
 import re
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
@@ -27,7 +25,6 @@ from quorate.store.transports.namespaces import NAMESPACE_VARIABLE
 if TYPE_CHECKING:
     from quorate.sql.two_phase.coordinator import Coordinator
 
-T = TypeVar("T")
 
 _GUESSED_STORE_SETTING = re.compile(
     r"QUORATE_(\w+_)?(UR[LI]|DSN|STORE|ENDPOINT|HOST|SERVER|CONNECTION(_STRING)?|LOCATION|DB)S?"
@@ -162,7 +159,7 @@ def create_coordinator(client: Client) -> Coordinator:
     return _create("QUORATE_COORDINATOR", create, known, '{"DATABASES": ["default", "ledger"]}')
 
 
-def _create(setting: str, create: Callable[..., T], arguments: Iterable[str], example: str) -> T:
+def _create[T](setting: str, create: Callable[..., T], arguments: Iterable[str], example: str) -> T:
     options = getattr(settings, setting, {})
     if not isinstance(options, Mapping):
         raise ImproperlyConfigured(

@@ -1,7 +1,5 @@
 """Turns an alias in Django's `DATABASES` into the URL of a store in PostgreSQL."""
 
-from __future__ import annotations
-
 from urllib.parse import quote, urlencode
 
 from django.db import connections

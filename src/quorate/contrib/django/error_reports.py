@@ -1,7 +1,5 @@
 """Keeps the store's credentials out of Django's error pages and error mails."""
 
-from __future__ import annotations
-
 import functools
 import re
 from collections.abc import Callable

@@ -4,8 +4,6 @@ None of them returns rows. `flush` empties the tables that have a model, and so 
 `TransactionTestCase` an empty outbox and inbox.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db import models

@@ -1,7 +1,5 @@
 """Prepares and checks the databases of a project's outboxes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.core import checks

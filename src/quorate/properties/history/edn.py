@@ -5,8 +5,6 @@ tuples, sets frozensets, and maps frozensets of (key, value). Anything that Pyth
 Symbol or a Tagged value, so that `:a`, `a` and `"a"` differ. A text may hold several values.
 """
 
-from __future__ import annotations
-
 import functools
 import json
 import re

@@ -11,8 +11,6 @@ operation that never ends counts as `info`. A process has one open operation at 
 that ends no operation, perhaps with process null, is about something else, such as a fault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any, Literal
 

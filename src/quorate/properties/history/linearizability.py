@@ -7,8 +7,6 @@ Computation 29(4) 2017). Each object is checked separately, in growing turns, so
 does not hide a violation of another one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Literal
 

@@ -3,8 +3,6 @@
 Concurrent histories are checked against them.
 """
 
-from __future__ import annotations
-
 import collections
 import enum
 import math

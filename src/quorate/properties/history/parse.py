@@ -4,8 +4,6 @@ Source: jepsen-io/jepsen, `print.clj`, `store.clj` and `independent.clj`. Entrie
 nemesis and unrelated lines of a log are left out.
 """
 
-from __future__ import annotations
-
 import gzip
 import io
 import json
@@ -254,7 +252,7 @@ def _of_map(form: Any) -> Iterator[Entry]:
         form = form.value  # a record: #jepsen.history.Op{...}
     try:
         fields = {str(key).removeprefix(":"): value for key, value in form}
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise ValueError(f"expected a map, got {form!r}") from None
     if fields.get("process") != Symbol(NEMESIS):
         yield _entry(fields)

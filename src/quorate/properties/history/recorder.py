@@ -1,7 +1,5 @@
 """Records the history of concurrent clients while they run."""
 
-from __future__ import annotations
-
 import threading
 import time
 from copy import deepcopy

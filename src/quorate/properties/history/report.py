@@ -1,7 +1,5 @@
 """Reports the result of a linearizability check as text."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator
 

@@ -7,8 +7,6 @@ Equality is exact, and a hash serves only to reject early. If two different stat
 equal, the search would skip one of them, and could report a violation that does not exist.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator
 from typing import Any

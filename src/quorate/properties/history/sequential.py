@@ -12,8 +12,6 @@ Unknown  A write that never returned may come anywhere after the earlier operati
          It matters only to reads of its value, so it is placed right before one, or left out.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from operator import itemgetter

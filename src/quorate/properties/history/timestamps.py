@@ -1,7 +1,5 @@
 """Finds out when the entries of a log happened, even if each client wrote its own part."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from datetime import UTC, datetime

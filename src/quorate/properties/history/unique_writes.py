@@ -5,8 +5,6 @@ Henzinger, Sezgin and Vafeiadis, Aspect-Oriented Linearizability Proofs, CONCUR 
 A search takes time exponential in the number of concurrent operations; this is fast.
 """
 
-from __future__ import annotations
-
 import heapq
 import math
 from bisect import bisect_left

@@ -1,7 +1,5 @@
 """Arguments and results of operations: how they are frozen, compared, formatted and written."""
 
-from __future__ import annotations
-
 import math
 import re
 from typing import Any

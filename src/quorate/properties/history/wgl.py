@@ -10,8 +10,6 @@ Open     If a state was reached with some of the operations that never returned,
          again with these and others. Whatever can follow can also follow without the others.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from typing import Any

@@ -11,8 +11,6 @@ Differences: the recursion is unrolled: a lieutenant stores the order received a
 generals, and evaluates all of them after the last round.
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 from math import perm
 

@@ -9,8 +9,6 @@ section 3.
 Differences: a traitor's entry may be any value, or the default if it stays silent.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.errors import UsageError

@@ -9,8 +9,6 @@ Differences: one view, and no checkpoints, crashes or lost messages; each client
 operation, whose name stands for its digest; the result is its position in the order.
 """
 
-from __future__ import annotations
-
 from itertools import product
 
 from msgspec.structs import replace

@@ -9,8 +9,6 @@ section 2, figure 1.
 Differences: messages are logged, and repeated periodically.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Byzantine,

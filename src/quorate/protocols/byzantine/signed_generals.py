@@ -11,8 +11,6 @@ Differences: a signature is valid for one battle only; at most two orders are re
 prove that the commander is a traitor.
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 
 from quorate.kernel import Context, Message, Network, NodeId, Signed, World

@@ -7,8 +7,6 @@ Source: Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3; Gray 
 Consensus on Transaction Commit, TODS 31(1) 2006, section 3.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Stable, World

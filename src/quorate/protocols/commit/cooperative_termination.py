@@ -9,8 +9,6 @@ Source: Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in D
 Differences: participants know each other from the start, not from the request to prepare.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Actor, Context, NodeId, Stable, World, placed

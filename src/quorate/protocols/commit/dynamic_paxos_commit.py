@@ -9,8 +9,6 @@ Differences: the registrar starts the commit when the first participant is prepa
 covers all instances; a participant that cannot tell whether it joined before a crash aborts.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Outcome

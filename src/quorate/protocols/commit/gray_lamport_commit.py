@@ -10,8 +10,6 @@ Differences: a participant that aborts reports it only when asked to prepare; on
 outcome in a crash inquires again, so that the coordinator never forgets it.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Message, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
 from quorate.properties import commit

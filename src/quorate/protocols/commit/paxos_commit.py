@@ -8,8 +8,6 @@ Source: Gray and Lamport, Consensus on Transaction Commit, TODS 31(1) 2006, sect
 Differences: one ballot covers all instances; acceptors do not answer lower ballots.
 """
 
-from __future__ import annotations
-
 from string import ascii_lowercase
 from typing import Literal
 

@@ -9,8 +9,6 @@ Management System, TODS 11(4) 1986, section 3.
 Differences: the first participant prepares without a request; an abort is not logged at all.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from quorate.errors import UsageError

@@ -10,8 +10,6 @@ Differences: the collecting record is written when the transaction begins; parti
 commit at all.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from quorate.errors import UsageError

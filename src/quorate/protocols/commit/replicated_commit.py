@@ -10,8 +10,6 @@ Differences: one transaction, and so a log with one record; a coordinator that r
 decision to a leader.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Majority, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome

@@ -16,8 +16,6 @@ coordinator commits only after at least one participant has acknowledged, so tha
 can decide without waiting for the coordinator to recover.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, Stable, World, placed

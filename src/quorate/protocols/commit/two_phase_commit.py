@@ -14,8 +14,6 @@ Differences: since messages may be lost, a prepared participant repeats its vote
 outcome, and one that is never asked votes to abort; the coordinator never forgets the outcome.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from quorate.kernel import Actor, Context, Lazy, Message, NodeId, Stable, World

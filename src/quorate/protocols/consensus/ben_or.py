@@ -11,8 +11,6 @@ Differences: nodes repeat messages that others missed, and recover from crashes;
 decided sends the decision instead of taking part in further rounds.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.kernel import Actor, Context, Message, NodeId, Stable, World

@@ -11,8 +11,6 @@ round; nodes skip rounds to catch up; a node that knows the decision replies wit
 paper uses reliable broadcast; nodes recover from crashes.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (

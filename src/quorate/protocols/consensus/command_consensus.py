@@ -6,8 +6,6 @@ consensus on the order that each received.
 Source: Coulouris, Dollimore and Kindberg, Distributed Systems, 5th edition 2012, section 15.5.1.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Context,

@@ -9,8 +9,6 @@ once, and messages of later rounds are kept; timeouts double from round to round
 between nodes can.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Threshold, World

@@ -6,8 +6,6 @@ reduced to it, by taking the most frequent value of the vector.
 Source: Coulouris, Dollimore and Kindberg, Distributed Systems, 5th edition 2012, section 15.5.1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 

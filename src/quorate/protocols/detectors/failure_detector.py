@@ -13,8 +13,6 @@ are few mistakes whatever the bound is; a node that has lost its disk is told it
 number; nodes outside the configured group are not monitored.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

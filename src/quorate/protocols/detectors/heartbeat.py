@@ -11,8 +11,6 @@ are few mistakes whatever the bound is; a node that has lost its disk is told it
 number; nodes outside the configured group are not monitored.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Threshold, Timer, World

@@ -10,8 +10,6 @@ deviation has a minimum, as in Akka; a timer is set for the moment at which φ r
 instead of polling φ.
 """
 
-from __future__ import annotations
-
 import math
 from functools import cache
 

@@ -12,8 +12,6 @@ suspicions last longer after a mistake; proxies are chosen in turn; the group is
 node outside it gets responses, but is not monitored.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

@@ -13,8 +13,6 @@ and every node delivers everything. So decisions are kept for as long as a node 
 that has lost its disk cannot return: it stops with `StateLost` when it notices.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate._util.type_preparation import prepared

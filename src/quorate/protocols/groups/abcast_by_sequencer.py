@@ -10,8 +10,6 @@ System, ICDCS 1991, method BB.
 Differences: a sets-order message names one message, not several.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Property, World

@@ -10,8 +10,6 @@ Differences: proposed timestamps are repeated with heartbeats; final timestamps 
 order of the messages.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 
 import msgspec

@@ -10,8 +10,6 @@ Differences: the token moves with each message of another member, not only once 
 more to send.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.kernel.cost import Cost
 from quorate.protocols import Protocol

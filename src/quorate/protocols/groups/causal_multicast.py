@@ -9,8 +9,6 @@ Differences: the sender's own entry of a timestamp is not compared, since `views
 the messages of each sender in FIFO order.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId, Property
 from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (

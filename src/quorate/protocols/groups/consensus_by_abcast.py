@@ -6,8 +6,6 @@ Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed
 1996, section 7.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Context,

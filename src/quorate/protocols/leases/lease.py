@@ -10,8 +10,6 @@ Differences: one phase in place of PaxosLease's two, so that competing clients m
 acceptors, and then release them and retry; a client renews a limited number of times.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import (

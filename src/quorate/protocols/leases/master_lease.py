@@ -8,8 +8,6 @@ Source: Chandra, Griesemer and Redstone, Paxos Made Live, PODC 2007, section 5.2
 Differences: the lease is acquired and renewed by reads, not continuously.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Ballot,

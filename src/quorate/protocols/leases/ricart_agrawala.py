@@ -10,8 +10,6 @@ Differences: requests are repeated until all have replied, since messages may be
 the request that it answers, since it may be duplicated or late.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Message, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.kernel.parameters import require_at_least

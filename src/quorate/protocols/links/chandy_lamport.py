@@ -11,8 +11,6 @@ the paper leaves open how it is collected; acknowledgements of the links are not
 cost.
 """
 
-from __future__ import annotations
-
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Map, NodeId, Output, Process, World, instance
 from quorate.kernel.cost import Cost

@@ -10,8 +10,6 @@ Differences: a message names the event of its sending, which the clocks do not n
 properties do. Lamport's event is called a step here.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Message, Network, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.kernel.parameters import require_at_least
@@ -69,7 +67,7 @@ class Node(Actor):
 
     def on_word(self, ctx: Context, src: NodeId, m: Word) -> None:
         self.time = max(self.time, m.time)
-        self.vector = tuple(map(max, self.vector, m.vector))
+        self.vector = tuple(map(max, self.vector, m.vector, strict=False))
         self.happen(ctx, Step(src, m.number))
 
     def happen(self, ctx: Context, cause: Step | None) -> None:

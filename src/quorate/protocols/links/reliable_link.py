@@ -12,8 +12,6 @@ sender stops with `StateLost` if one has forgotten. `DurableSender` and `Durable
 after a restart; the receiver may then repeat its latest deliveries, with the same numbers.
 """
 
-from __future__ import annotations
-
 from quorate.errors import StateLost
 from quorate.kernel import Actor, Context, Map, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost

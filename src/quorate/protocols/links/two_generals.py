@@ -6,8 +6,6 @@ attack alone; a property shows that it happens.
 Source: Gray, Notes on Data Base Operating Systems, 1978, section 3.4.2.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Message, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.properties.generals import (

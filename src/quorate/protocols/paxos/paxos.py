@@ -8,8 +8,6 @@ Source: Lamport, Paxos Made Simple, SIGACT News 32(4) 2001, sections 2.2 and 2.3
 Differences: acceptances are sent to the proposer, which informs the learners.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

@@ -1,13 +1,7 @@
 """The base of the clients that perform the operations of a program, one at a time."""
 
-from __future__ import annotations
-
-from typing import Generic, TypeVar
-
 from quorate.kernel import Actor, Context
 from quorate.properties.progress import Blocked
-
-T = TypeVar("T")
 
 DIGITS = tuple(range(1, 256))
 ORIGIN_MIN = 1 << 48
@@ -16,7 +10,7 @@ BLOCKED_RETRIES = 16
 """After this many retries of one operation, a client reports that it is blocked."""
 
 
-class Caller(Actor, Generic[T], kw_only=True):
+class Caller[T](Actor, kw_only=True):
     """Queues a program's operations, and numbers them from a random `origin` on.
 
     A client has no disk. If it counted from 1 after each restart, replicas would take its new

@@ -11,8 +11,6 @@ Differences: reads are sent to the backups like all operations, since a primary 
 may not know it.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Map, Message, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import (

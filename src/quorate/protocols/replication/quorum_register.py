@@ -12,8 +12,6 @@ repeated until a quorum has answered; a read writes the value back, where Giffor
 write quorums need not intersect, since a write queries first.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.errors import UsageError

@@ -16,8 +16,6 @@ for the timeout of a silent replica. As in the papers, a replica with an empty d
 outdated one: reads repair it, but with voting, one may miss a write in the meantime.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable
 from itertools import zip_longest

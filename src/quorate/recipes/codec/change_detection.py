@@ -9,8 +9,6 @@ Each check is generated for one class of records, as `dataclasses` generates `__
 such a loop several times faster than one that looks attributes up by their names.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import inspect

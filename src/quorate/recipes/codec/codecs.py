@@ -1,7 +1,5 @@
 """The codecs of a value and of a key, which turn a converter's mismatches into public errors."""
 
-from __future__ import annotations
-
 import functools
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The converters of sequences, sets and mappings, and the strings that stand for keys."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """The interface of a converter, and the state that converters share while they work."""
 
-from __future__ import annotations
-
 import abc
 import enum
 import sys

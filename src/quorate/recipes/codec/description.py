@@ -1,7 +1,5 @@
 """Derives the schema of this release's annotations from their converters."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from quorate.recipes.codec import containers, leaves, schema

@@ -1,7 +1,5 @@
 """Evaluates annotations, and removes what does not affect a value: aliases, metadata, variables."""
 
-from __future__ import annotations
-
 import typing
 from collections.abc import Iterator
 from types import NoneType, UnionType

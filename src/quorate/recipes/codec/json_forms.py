@@ -1,7 +1,5 @@
 """Derives from a schema alone which JSON the members of a type have, as `unions` decides it."""
 
-from __future__ import annotations
-
 from quorate.recipes.codec.schema import (
     ANY,
     NONE,

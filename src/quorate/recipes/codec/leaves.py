@@ -1,7 +1,5 @@
 """The converters of values that have no parts: numbers, strings, times, enums and the like."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import functools

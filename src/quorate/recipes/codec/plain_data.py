@@ -4,8 +4,6 @@ The release that migrates no longer has the old classes, so it cannot decode the
 that does not fit its schema is skipped, so that a migration can repair it.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The converters of objects with named fields, to which another release may have added fields."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec import UNSET

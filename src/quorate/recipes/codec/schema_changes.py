@@ -1,15 +1,11 @@
 """The decorator with which a class declares how it differs from its earlier releases."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Collection, Iterable, Mapping
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from quorate.errors import InvalidType, InvalidValue
 from quorate.store.api.values import as_list, as_str, require_callable
-
-Class = TypeVar("Class", bound=type)
 
 Migration = Callable[[dict[str, Any]], None]
 """A function that changes the plain data of all fields of a replicated object."""
@@ -31,7 +27,7 @@ class SchemaChanges(NamedTuple):
 NO_CHANGES = SchemaChanges()
 
 
-def schema_changes(
+def schema_changes[Class: type](
     *,
     migrations: Iterable[Migration] = (),
     converts: Mapping[Migration, Iterable[str]] | None = None,

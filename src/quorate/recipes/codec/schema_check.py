@@ -4,8 +4,6 @@ The schema is turned back into converters, with stand-ins for the classes. So th
 same rules and limits as a program that loads the data.
 """
 
-from __future__ import annotations
-
 import enum
 from typing import Any
 

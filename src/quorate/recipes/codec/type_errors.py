@@ -1,7 +1,5 @@
 """Collects the errors in the declarations of a class, so that its author sees them all at once."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """A process's place in a group, which outlasts exclusions: it reports each, and then rejoins."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from typing import Any, Self

@@ -1,19 +1,10 @@
 """The events in the stream of a process group."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 
 from quorate.store.api.errors import ServiceError
-
-if TYPE_CHECKING:
-    import typing_extensions
-
-    M = typing_extensions.TypeVar("M", default=Any)  # a checker infers no type from a union
-else:
-    M = TypeVar("M")
 
 
 class GroupMember(msgspec.Struct, frozen=True):
@@ -49,7 +40,7 @@ class GroupView(msgspec.Struct, frozen=True):
     id: int
 
 
-class GroupMessage(msgspec.Struct, Generic[M], frozen=True):
+class GroupMessage[M = Any](msgspec.Struct, frozen=True):
     """A message to a group. This API is provisional.
 
     Attributes:

@@ -1,7 +1,5 @@
 """The bounded buffer of a group's unread events. A batch stays encoded until it is read."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from typing import Any

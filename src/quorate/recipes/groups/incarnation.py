@@ -1,7 +1,5 @@
 """One membership of a group, from joining to exclusion: its keys, its watch and its views."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable, Iterable

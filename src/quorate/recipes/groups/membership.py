@@ -1,7 +1,5 @@
 """Group membership: each member has a key that is deleted when the member's lease expires."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

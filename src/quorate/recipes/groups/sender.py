@@ -1,7 +1,5 @@
 """Writes a member's messages, once and in order. Sends that wait at the same time share a write."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import OrderedDict
 

@@ -5,8 +5,6 @@ for as long as an outage lasts. So the monitor looks at the store once a second,
 that may have a problem.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import os

@@ -14,8 +14,6 @@ deployment, so each worker also registers a checksum of the module's source. If 
 workers warn that they run different code, and name both explanations.
 """
 
-from __future__ import annotations
-
 import functools
 import linecache
 import sys

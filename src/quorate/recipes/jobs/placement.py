@@ -16,8 +16,6 @@ Source of the order: Thaler and Ravishankar, Using Name-Based Mappings to Increa
 IEEE/ACM Transactions on Networking, 1998.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import zlib

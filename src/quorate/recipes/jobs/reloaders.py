@@ -5,8 +5,6 @@ only starts a child, and starts it again after each change to a file. If that fi
 jobs, it would keep their locks, and the developer's edits to a job would never take effect.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

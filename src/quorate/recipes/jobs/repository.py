@@ -6,14 +6,11 @@
 - `quorate/runs/NAME/N`: a ring of the latest records.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math
 from collections.abc import Callable, Iterable, Mapping
 from itertools import takewhile
-from typing import TypeVar
 
 import msgspec
 
@@ -32,8 +29,6 @@ log = logging.getLogger("quorate")
 HISTORY_MAX = 100
 """The size of the ring. One transaction deletes all records, and etcd allows 128 operations."""
 RETRY_S = 0.1
-
-T = TypeVar("T")
 
 
 class JobRepository:
@@ -74,7 +69,7 @@ class JobRepository:
         namespace = self._core.namespace
         return JobState(self._job, definition, generation, now, now, namespace=namespace)
 
-    async def update(self, change: Callable[[JobState], T]) -> T:
+    async def update[T](self, change: Callable[[JobState], T]) -> T:
         """Apply `change` to the state atomically, and return its result.
 
         This retries without a time limit: `change` is called again after a conflict with another

@@ -8,8 +8,6 @@ has permission to write. With the home job `billing`, the key is:
     quorate/jobs/billing/workers/PROGRAM/WORKER/…
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 import msgspec

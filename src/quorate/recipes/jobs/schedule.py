@@ -1,7 +1,5 @@
 """Cron and interval schedules: the times at which a job is due, as Unix timestamps."""
 
-from __future__ import annotations
-
 import heapq
 import re
 from collections import deque
@@ -185,7 +183,7 @@ def _time_zone(name: str) -> tzinfo:
         return UTC
     try:
         return ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         raise InvalidValue(
             f"unknown time zone {name!r}: use a name such as 'Europe/Berlin'; if this system has "
             "no time zones, run `pip install tzdata`"

@@ -5,8 +5,6 @@ lock, and makes one attempt at the run that the job's state shows as due. If tha
 next one takes over.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

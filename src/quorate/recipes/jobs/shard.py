@@ -1,7 +1,5 @@
 """One worker's time with one shard: from queueing for its lock until it gives the shard up."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import random

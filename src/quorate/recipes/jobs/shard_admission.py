@@ -5,8 +5,6 @@ or a script. None of them knows the locks of the shards. So a worker starts shar
 holds the job's lock in shared mode, and releases that lock after its last shard has stopped.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

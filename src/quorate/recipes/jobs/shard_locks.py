@@ -5,8 +5,6 @@ shards are a *layout*. A worker's key in the queue of a lock carries a `ShardNot
 a shard costs no further write, and disappears with its owner.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Collection

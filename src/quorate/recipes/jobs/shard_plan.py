@@ -4,8 +4,6 @@ Every worker computes the same plan from the same owners, so no worker has to le
 spreads work. If two workers disagree, both queue for a shard's lock, and the lock decides.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 

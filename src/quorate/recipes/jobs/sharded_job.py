@@ -11,8 +11,6 @@ The number of shards is part of the job's definition, so only the workers of one
 All workers also share the lock with the job's name (`shard_admission`).
 """
 
-from __future__ import annotations
-
 import asyncio
 import collections
 import math
@@ -74,7 +72,7 @@ class ShardedJob:
             )
             self._stop_all(StopReason.SHUTDOWN)
             await asyncio.gather(*(task for _, task in self._shards.values()))
-        except (Exception, asyncio.CancelledError):
+        except Exception, asyncio.CancelledError:
             shards = [task for _, task in self._shards.values()]
             for task in shards:
                 task.cancel()

@@ -1,7 +1,5 @@
 """Graceful shutdown of a client's jobs."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import signal

@@ -1,7 +1,5 @@
 """The handlers by which SIGTERM and Ctrl-C ask a worker to stop."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import math

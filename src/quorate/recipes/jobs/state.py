@@ -7,8 +7,6 @@ exactly one outcome, however many workers compete and whenever they crash.
 Transitions are idempotent, so a write whose outcome is unknown can be retried.
 """
 
-from __future__ import annotations
-
 import math
 import zlib
 from collections.abc import Iterable

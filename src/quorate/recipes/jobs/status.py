@@ -1,7 +1,5 @@
 """The status of a job and the records of its runs, as operators see them."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

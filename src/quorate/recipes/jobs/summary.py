@@ -1,7 +1,5 @@
 """Puts a job's status into words, for `quorate jobs`, the dashboard and Django's admin."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import groupby
 from typing import Literal

@@ -1,7 +1,5 @@
 """Restarts the background tasks of a job when they fail, as they do during an outage."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Awaitable, Callable

@@ -12,8 +12,6 @@ reaches the limit and ends on time. Lease renewals and the worker's own jobs nev
 Source of the rule: slow start, in Jacobson, Congestion Avoidance and Control, SIGCOMM 1988.
 """
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 import math

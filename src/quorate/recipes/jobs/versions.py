@@ -7,8 +7,6 @@ So an old worker that restarts beside other old workers does not undo the deploy
 last new worker leaves, as in a rollback, the old workers resume.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """The time of day for scheduled jobs, checked against the clocks of the replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

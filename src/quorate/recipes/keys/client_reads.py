@@ -1,7 +1,5 @@
 """The reads that an atomic function makes outside of its transaction."""
 
-from __future__ import annotations
-
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api import messages
 

@@ -1,7 +1,5 @@
 """Converts between the name of a lock, group, job or object and the prefix of its keys."""
 
-from __future__ import annotations
-
 from urllib.parse import quote, unquote
 
 from quorate.errors import InvalidType, InvalidValue
@@ -18,7 +16,7 @@ def key_prefix(kind: bytes, name: str) -> bytes:
     """
     try:
         quoted = quote(name, safe="")
-    except (TypeError, UnicodeEncodeError):
+    except TypeError, UnicodeEncodeError:
         raise InvalidType(f"name must be a str that is valid Unicode, got {name!r:.60}") from None
     if len(quoted) > NAME_BYTES_MAX:
         raise InvalidValue(

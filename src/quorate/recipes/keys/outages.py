@@ -3,8 +3,6 @@
 A watch is silent both while nothing changes and during an outage. Only a request tells them apart.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Collection

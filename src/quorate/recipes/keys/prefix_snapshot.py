@@ -1,7 +1,5 @@
 """Reads all keys with a prefix at one revision, as the initial snapshot of a watch."""
 
-from __future__ import annotations
-
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import PermissionDenied
 from quorate.store.api.items import Change

@@ -1,7 +1,5 @@
 """Reads and follows the holder of a lock, and the value that the holder has published."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterable
 from typing import Self
 

@@ -1,7 +1,5 @@
 """Creates a replicated object with a given state."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from collections.abc import Callable

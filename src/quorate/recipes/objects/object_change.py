@@ -1,15 +1,11 @@
 """What a program learns about a committed change of a replicated object."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
 @dataclass(frozen=True)
-class ObjectChange(Generic[T]):
+class ObjectChange[T]:
     """The whole state of an object, or what one transaction has changed in it.
 
     Created by the `changes` of a replicated object. Calls that one process has made concurrently

@@ -1,10 +1,7 @@
 """Commits one transaction on an object that this process does not keep open."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
-from typing import TypeVar
 
 from quorate.errors import QuorateError
 from quorate.recipes.keys.lock_fence import Fences
@@ -16,10 +13,8 @@ from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.errors import ObjectDeleted
 
-T = TypeVar("T")
 
-
-async def commit_once(
+async def commit_once[T](
     log: MachineLog,
     document: Document,
     work: Callable[[Workspace], T],

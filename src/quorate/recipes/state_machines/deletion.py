@@ -4,8 +4,6 @@ The condition is tested on this process's copy. The store then deletes the log o
 entry beyond what the copy had applied. Otherwise, the condition is tested again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable

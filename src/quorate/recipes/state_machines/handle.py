@@ -1,20 +1,15 @@
 """Gives each process and connection its own copy of a machine, and loads it on first use."""
 
-from __future__ import annotations
-
 import weakref
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 from quorate._util.fork import PerProcess
 from quorate.recipes.state_machines.local_copy import LocalCopy, background_context
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.errors import ObjectDeleted, Unavailable
 
-C = TypeVar("C", bound=LocalCopy)
 
-
-class CopyHandle(Generic[C]):
+class CopyHandle[C: LocalCopy]:
     """A program's reference to a copy. It may be created before a fork or an event loop.
 
     Args:
@@ -90,6 +85,6 @@ class CopyHandle(Generic[C]):
             await copy.close()
 
 
-def _close_unused(copies: PerProcess[C]) -> None:
+def _close_unused[C: LocalCopy](copies: PerProcess[C]) -> None:
     if (copy := copies.get()) is not None:
         copy.close_soon()

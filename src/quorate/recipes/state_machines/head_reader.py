@@ -1,7 +1,5 @@
 """Lets the concurrent reads of one copy share their request for the head of the log."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from contextvars import Context

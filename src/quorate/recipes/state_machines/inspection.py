@@ -1,7 +1,5 @@
 """Measures and verifies the stored keys of an object, without running its machine."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

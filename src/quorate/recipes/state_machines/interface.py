@@ -1,7 +1,5 @@
 """The interface that a user's replicated state machine implements."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 

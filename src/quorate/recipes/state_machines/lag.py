@@ -1,7 +1,5 @@
 """Notices a copy that applies entries more slowly than they arrive."""
 
-from __future__ import annotations
-
 import asyncio
 
 from quorate.recipes.state_machines.log import MachineLog

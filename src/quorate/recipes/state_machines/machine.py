@@ -1,7 +1,5 @@
 """What the log needs from a state machine, and the adapter for a machine of the user."""
 
-from __future__ import annotations
-
 import dis
 import inspect
 import threading

@@ -8,8 +8,6 @@ A small machine may have a longer log while it is in use. A writer *trims* that 
 that also ends the segment, when the machine has become quiet or when the writer closes its copy.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

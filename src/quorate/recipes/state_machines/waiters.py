@@ -1,7 +1,5 @@
 """The tasks that wait for a copy to advance, and the clock of their deadlines."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

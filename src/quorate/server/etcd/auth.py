@@ -1,7 +1,5 @@
 """Authenticates etcd clients, by client certificate or by one of Quorate's tokens."""
 
-from __future__ import annotations
-
 import asyncio
 
 import msgspec

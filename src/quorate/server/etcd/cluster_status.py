@@ -1,7 +1,5 @@
 """The cluster as etcd's clients see it: members, their status, and the header of each response."""
 
-from __future__ import annotations
-
 import hashlib
 
 from quorate.server.etcd.proxy_sessions import ProxySession

@@ -4,8 +4,6 @@ Parsing HTTP in Python is slow, and one socket read can contain thousands of fra
 therefore processes its input in small steps, and checks after each whether its turn is over.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping
 from typing import Protocol, cast

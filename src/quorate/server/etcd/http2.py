@@ -1,7 +1,5 @@
 """gRPC over HTTP/2. The library h2 keeps the protocol's state; this module adds the limits."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections import deque
@@ -242,7 +240,7 @@ class GrpcSession:
     def _on_frame(self, data: bytes) -> None:
         try:
             happened = self.h2.receive_data(data)
-        except (ProtocolError, UnicodeDecodeError):  # h2 has queued a GOAWAY that names the error
+        except ProtocolError, UnicodeDecodeError:  # h2 has queued a GOAWAY that names the error
             self.flush()
             self.connection.reject("sent invalid HTTP/2")
             return

@@ -1,7 +1,5 @@
 """etcd's JSON gateway over HTTP/1.1, with /version and /health. The library h11 parses HTTP."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import deque

@@ -1,7 +1,5 @@
 """etcd's messages as JSON, in the form that its gateway reads and writes."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """etcd's KV service: reads, puts, deletes, transactions and compaction."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 

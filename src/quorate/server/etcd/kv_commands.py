@@ -6,8 +6,6 @@ etcd client could delete a lock's key, the next waiter would acquire the lock wh
 whose lease is still valid, kept working.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """etcd's Lease service. Its leases are the store's, and outlive their keys."""
 
-from __future__ import annotations
-
 import asyncio
 
 from quorate.server.etcd.interfaces import Stream

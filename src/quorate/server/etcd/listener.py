@@ -1,7 +1,5 @@
 """Listens on the etcd port, and detects gRPC or JSON from the first bytes of each connection."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import TYPE_CHECKING

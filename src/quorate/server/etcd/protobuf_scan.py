@@ -4,8 +4,6 @@ Two bytes can announce an empty nested message, which takes a hundred bytes of m
 and microseconds when it is translated. protobuf limits only the size and the depth of a message.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The native sessions through which etcd's clients reach the store: one for each principal."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable, Iterator

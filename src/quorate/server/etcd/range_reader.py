@@ -1,7 +1,5 @@
 """Reads all pages of a range at one revision, and filters and sorts the keys as etcd does."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from operator import attrgetter

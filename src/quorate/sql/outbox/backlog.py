@@ -4,8 +4,6 @@ A count reads every message. Counting 200,000 each second would load the databas
 relay is behind. So the larger an outbox is, the less often it is counted.
 """
 
-from __future__ import annotations
-
 import math
 import time
 

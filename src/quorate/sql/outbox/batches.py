@@ -1,7 +1,5 @@
 """Statements on many rows, so that a distant database costs a round trip for each batch."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from quorate.sql.connection import Row, SqlConnection

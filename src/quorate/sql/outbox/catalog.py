@@ -1,7 +1,5 @@
 """Finds the outboxes that have messages in a database, for tools that are not given a name."""
 
-from __future__ import annotations
-
 import zlib
 from collections import Counter
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The inbox: a table in which a receiver records the ids of the messages that it has processed."""
 
-from __future__ import annotations
-
 from typing import Any, overload
 
 from quorate.errors import InvalidType, InvalidValue

@@ -10,8 +10,6 @@ its process only after that time is no longer alone by then. The limit therefore
 crash. After `CRASHES_MAX` in a row, the message is dead, whether it was alone or not.
 """
 
-from __future__ import annotations
-
 import itertools
 import time
 from collections.abc import Sequence

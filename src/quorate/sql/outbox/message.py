@@ -1,7 +1,5 @@
 """A message as the handler receives it, and as the tables store it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from types import MappingProxyType

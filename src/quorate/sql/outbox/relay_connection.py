@@ -1,7 +1,5 @@
 """The connection that a relay opens for itself, and the relay's transactions on it."""
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 import math

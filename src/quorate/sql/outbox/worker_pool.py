@@ -7,8 +7,6 @@ A call that exceeds its time limit is *overdue*. A coroutine is cancelled then. 
 so another worker takes its place, and its message stays claimed until the call ends.
 """
 
-from __future__ import annotations
-
 import abc
 import asyncio
 import functools

@@ -55,8 +55,6 @@ Start with `decision_log` and `commit`, then read `recovery` and `garbage_collec
 - `dialects` has the SQL for PostgreSQL, MariaDB and MySQL.
 """
 
-from __future__ import annotations
-
 from quorate._util.exports import lazy
 
 TYPE_CHECKING = False

@@ -1,7 +1,5 @@
 """The threads in which a coordinator runs recovery and garbage collection."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

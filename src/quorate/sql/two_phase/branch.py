@@ -1,7 +1,5 @@
 """A branch: the part of a transaction that runs in one database, on one connection."""
 
-from __future__ import annotations
-
 import contextlib
 import enum
 from collections.abc import Iterator

@@ -28,8 +28,6 @@ changed or deleted.
 A store has one log for each name, and users need the read and write permissions for that name.
 """
 
-from __future__ import annotations
-
 import enum
 import secrets
 import time

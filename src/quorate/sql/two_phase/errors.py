@@ -1,7 +1,5 @@
 """The exceptions of two-phase commit. Each tells the caller the outcome of the transaction."""
 
-from __future__ import annotations
-
 from quorate._util.exports import exported_by
 from quorate.errors import QuorateError
 

@@ -11,8 +11,6 @@ A file can be renamed away only once. So any number of processes may commit a br
 time, and none needs a lock, with which a paused process could block recovery.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -7,8 +7,6 @@ transaction then aborts. No driver has an event, so its entry points are replace
 first used.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Awaitable, Callable
 from typing import Any

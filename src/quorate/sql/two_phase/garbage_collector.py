@@ -11,8 +11,6 @@ The steps for one counter must be in this order:
    would report that the databases had lost their branches.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Sequence

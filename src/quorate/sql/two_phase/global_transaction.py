@@ -1,13 +1,11 @@
 """`GlobalTransaction`: a `with` block whose changes commit in all databases or in none."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars
 import logging
 from collections.abc import Callable
-from typing import Any, Protocol, Self, TypeVar, overload
+from typing import Any, Protocol, Self, overload
 
 from quorate._util.contexts import EntryReminder
 from quorate.errors import UsageError
@@ -34,11 +32,6 @@ log = logging.getLogger("quorate")
 class _OfSqlAlchemy(Protocol):
     @property
     def run_sync(self) -> object: ...
-
-
-T = TypeVar("T")
-AsyncSqlAlchemy = TypeVar("AsyncSqlAlchemy", bound=_OfSqlAlchemy)
-AsyncDriver = TypeVar("AsyncDriver", bound=Asynchronous)
 
 
 class GlobalTransaction:
@@ -90,13 +83,15 @@ class GlobalTransaction:
         return list(self._commit.pending) if self._commit else []
 
     @overload
-    def enlist(self, resource: Participant[T] | AsyncParticipant[T]) -> T: ...
+    def enlist[T](self, resource: Participant[T] | AsyncParticipant[T]) -> T: ...
     @overload
-    def enlist(self, resource: AsyncSqlAlchemy) -> AsyncSqlAlchemy: ...
+    def enlist[AsyncSqlAlchemy: _OfSqlAlchemy](
+        self, resource: AsyncSqlAlchemy
+    ) -> AsyncSqlAlchemy: ...
     @overload
-    def enlist(self, resource: AsyncDriver) -> Awaited[AsyncDriver]: ...
+    def enlist[AsyncDriver: Asynchronous](self, resource: AsyncDriver) -> Awaited[AsyncDriver]: ...
     @overload
-    def enlist(self, resource: T) -> T: ...
+    def enlist[T](self, resource: T) -> T: ...
     def enlist(self, resource: Any) -> Any:
         """Add a session, connection or participant. Call this before its first statement.
 

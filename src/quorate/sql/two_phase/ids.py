@@ -5,8 +5,6 @@ branch, and it is all that recovery needs in order to look up the decision. COUN
 tag of its decision log, unless that is the default log of a client without a namespace.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import secrets

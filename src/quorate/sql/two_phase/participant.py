@@ -1,15 +1,11 @@
 """The interface through which any resource takes part in two-phase commit, in the terms of XA."""
 
-from __future__ import annotations
-
 import abc
 from collections.abc import Iterable
-from typing import Any, Generic, TypeAlias, TypeVar
-
-Changes = TypeVar("Changes")
+from typing import Any
 
 
-class Participant(abc.ABC, Generic[Changes]):
+class Participant[Changes](abc.ABC):
     """The base class of a resource that commits together with databases or other participants.
 
     This API is provisional. Give an instance to the `Coordinator` of each process, and pass it to
@@ -86,17 +82,17 @@ class Participant(abc.ABC, Generic[Changes]):
             needs the transaction's decision, which may then be deleted from the store.
         """
 
-    def install(self) -> None:
+    def install(self) -> None:  # noqa: B027 - optional
         """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
 
-    def clean_up(self) -> None:
+    def clean_up(self) -> None:  # noqa: B027 - optional
         """Discard the branches of processes that died before preparing them.
 
         Recovery calls this method about once a minute.
         """
 
 
-class AsyncParticipant(abc.ABC, Generic[Changes]):
+class AsyncParticipant[Changes](abc.ABC):
     """A `Participant` whose methods are coroutines, except for `begin`.
 
     This API is provisional. Create the `Coordinator` in a coroutine: the methods run on that event
@@ -166,14 +162,14 @@ class AsyncParticipant(abc.ABC, Generic[Changes]):
             needs the transaction's decision, which may then be deleted from the store.
         """
 
-    async def install(self) -> None:
+    async def install(self) -> None:  # noqa: B027 - optional
         """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
 
-    async def clean_up(self) -> None:
+    async def clean_up(self) -> None:  # noqa: B027 - optional
         """Discard the branches of processes that died before preparing them.
 
         Recovery calls this method about once a minute.
         """
 
 
-AnyParticipant: TypeAlias = Participant[Any] | AsyncParticipant[Any]
+type AnyParticipant = Participant[Any] | AsyncParticipant[Any]

@@ -4,8 +4,6 @@ A participant has no commit markers. Its only evidence of a commit is that it ha
 longer lists the branch.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

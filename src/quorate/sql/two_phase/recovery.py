@@ -9,8 +9,6 @@ because all of them follow the same final decision. Clocks determine only when r
 acts too early, it aborts a transaction that could have committed, but does so in all databases.
 """
 
-from __future__ import annotations
-
 import enum
 import time
 from collections.abc import Sequence

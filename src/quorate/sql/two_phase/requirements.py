@@ -4,8 +4,6 @@ A yes vote is a promise that the branch will survive a crash. If a database lost
 for example because it had not synced it to disk, the other databases would commit without it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 

@@ -5,10 +5,6 @@ replica first sends an empty line. The program sends `Attach`, and then gets a `
 each change. Each message is a line of JSON, in which every release ignores unknown fields.
 """
 
-from __future__ import annotations
-
-from typing import TypeVar
-
 import msgspec
 
 from quorate._util.type_preparation import prepared
@@ -53,14 +49,11 @@ class LocalStatus(msgspec.Struct, frozen=True):
     warning: str = ""
 
 
-MessageT = TypeVar("MessageT", Attach, LocalStatus)
-
-
 def encode_line(message: Attach | LocalStatus) -> bytes:
     """Encode a message as one line."""
     return msgspec.json.encode(message) + b"\n"
 
 
-def decode_line(line: bytes, cls: type[MessageT]) -> MessageT:
+def decode_line[MessageT: (Attach, LocalStatus)](line: bytes, cls: type[MessageT]) -> MessageT:
     """Decode a message. Raises one of DECODE_ERRORS."""
     return msgspec.json.decode(line, type=prepared(cls))

@@ -6,8 +6,6 @@ client can therefore prove that it has the token without revealing it, which is 
 PBFT, where a replica may be faulty.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 

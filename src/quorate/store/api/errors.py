@@ -28,8 +28,6 @@ ServiceError
         ForeignToken
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING

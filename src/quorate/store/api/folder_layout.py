@@ -1,7 +1,5 @@
 """The files in a folder, on which its clients and its server agree, and a lock on directories."""
 
-from __future__ import annotations
-
 import glob
 import os
 import time

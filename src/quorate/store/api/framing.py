@@ -1,7 +1,5 @@
 """Frames: each message is encoded with msgpack, and preceded by its length in 4 bytes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The records that reads and watches return."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ The store knows this layout because it treats these keys differently from a prog
 permissions, its quotas and its audit log. The keys are stored data, so a prefix never changes.
 """
 
-from __future__ import annotations
-
 RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys."""
 LOCKS_PREFIX = b"quorate/locks/"

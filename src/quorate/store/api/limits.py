@@ -1,7 +1,5 @@
 """The limits on the sizes of requests, responses and stores."""
 
-from __future__ import annotations
-
 FRAME_BYTES_MAX = 4 << 20
 KEY_BYTES_MAX = 4 << 10
 VALUE_BYTES_MAX = 1536 << 10

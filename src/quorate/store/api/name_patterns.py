@@ -8,8 +8,6 @@ r"""The syntax with which a role names what its users may read, write or lock.
 | `a\*`, `a\\` | exactly the names `a*` and `a\` |
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 from urllib.parse import quote

@@ -3,8 +3,6 @@
 Replicas check requests against these keys, and clients use them to list what a user may see.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from quorate.store.api import key_layout, limits

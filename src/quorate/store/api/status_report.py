@@ -1,7 +1,5 @@
 """The report in which a replica describes itself, in response to `messages.Status`."""
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

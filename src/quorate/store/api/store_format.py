@@ -8,8 +8,6 @@ therefore acts like the release of the store's format, until an operator raises 
 See docs/design/store.md#formats-are-recorded-and-an-operator-enables-new-ones.
 """
 
-from __future__ import annotations
-
 import enum
 import functools
 import re

@@ -1,7 +1,5 @@
 """Users, roles and tokens, as they are stored, sent and shown to programs."""
 
-from __future__ import annotations
-
 import msgspec
 
 ROOT_USER = "root"

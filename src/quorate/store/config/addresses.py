@@ -1,7 +1,5 @@
 """Parses the addresses of replicas, distinguishes them from paths, and redacts secrets."""
 
-from __future__ import annotations
-
 import ipaddress
 import os
 import re

@@ -5,8 +5,6 @@ hexadecimal: 32 random bytes, and a checksum of those bytes and the cluster's na
 detects mistakes, and not attacks.
 """
 
-from __future__ import annotations
-
 import secrets
 import zlib
 from typing import TYPE_CHECKING

@@ -9,8 +9,6 @@ from which the token and the CA are derived; see `cluster_secret`:
     quorate+embedded://SECRET@host1:7001,host2:7001,host3:7001/CLUSTER?dir=/var/lib/quorate
 """
 
-from __future__ import annotations
-
 import functools
 import os
 import re

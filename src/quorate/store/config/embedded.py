@@ -1,7 +1,5 @@
 """The replicas of an embedded cluster: their names, their machines and their folders."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -4,8 +4,6 @@ Each field of a configuration has one: `directory` is QUORATE_DIRECTORY, and `ce
 [tls] is QUORATE_TLS_CERT. A field needs no code of its own for that.
 """
 
-from __future__ import annotations
-
 import typing
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -41,14 +41,12 @@ written, and taken from the environment (see `environment`). Its type states its
 that involves several settings goes into `validate`.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 
 import msgspec
 
@@ -374,9 +372,6 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
         return [] if self.etcd is None else [*map(self.etcd_url, self.clients().values())]
 
 
-ConfigT = TypeVar("ConfigT", bound=Members)
-
-
 def _listener(setting: str, advertised: Address) -> Address:
     if not setting:
         return advertised
@@ -417,7 +412,7 @@ def load_members(path: Path) -> Members:
     return _read(path, Members)
 
 
-def _read(
+def _read[ConfigT: Members](
     path: Path | None, cls: type[ConfigT], environ: Mapping[str, str] | None = None
 ) -> ConfigT:
     import tomllib  # most clients read no TOML

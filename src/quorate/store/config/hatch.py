@@ -1,7 +1,5 @@
 """Keeps a default folder out of the source distributions that hatch builds."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What an authentication token and its hash look like. `api.auth_tokens` creates them."""
 
-from __future__ import annotations
-
 import re
 import time
 

@@ -4,8 +4,6 @@ Certificates are identified by their public keys. A hash of the whole certificat
 holder can turn an ECDSA signature into another valid one, and so evade a revocation.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from datetime import datetime

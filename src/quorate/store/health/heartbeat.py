@@ -5,8 +5,6 @@ container's worker had died. So a process that runs jobs rewrites a small file e
 the event loop that runs them. A stale file means that the process is hung or dead.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import os

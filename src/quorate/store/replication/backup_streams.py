@@ -1,7 +1,5 @@
 """Snapshots of the store that clients read part by part, to make backups."""
 
-from __future__ import annotations
-
 from collections.abc import Generator
 
 from quorate.store.api.errors import Overloaded
@@ -10,7 +8,7 @@ from quorate.store.replication.requester import Requester
 from quorate.store.state.state_machine import StateMachine, encode
 
 
-def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]:
+def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart]:
     """Yield a snapshot in parts, followed by an empty part.
 
     The snapshot is taken when the first part is requested, and the store may keep changing
@@ -33,7 +31,7 @@ class BackupStreams:
 
     def __init__(self, machine: StateMachine) -> None:
         self._machine = machine
-        self._streams: dict[Requester, Generator[SnapshotPart, None, None]] = {}
+        self._streams: dict[Requester, Generator[SnapshotPart]] = {}
 
     def send_next(self, requester: Requester) -> bool:
         """Send a client the next part of its snapshot, or the first part of a new one.

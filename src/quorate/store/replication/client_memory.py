@@ -5,8 +5,6 @@ It differs between replicas, so it decides only which requests are admitted, and
 command does.
 """
 
-from __future__ import annotations
-
 from quorate.store.api import framing, messages
 from quorate.store.replication.requester import Requester
 from quorate.store.state.state_machine import StateMachine

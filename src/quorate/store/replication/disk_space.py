@@ -3,8 +3,6 @@
 Without a snapshot the log cannot be truncated, so not even deleting keys would free any space.
 """
 
-from __future__ import annotations
-
 from quorate.runtime.node import FULL_DISK_SHARE, Node
 from quorate.store.api.messages import Write, may_grow_store
 from quorate.store.replication.snapshots import SnapshotStore

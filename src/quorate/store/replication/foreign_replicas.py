@@ -1,7 +1,5 @@
 """Remembers the replicas that were rejected for having another store, for logs and reports."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The changes of paced watches that a connection has not sent yet."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.store.api import framing, messages

@@ -5,14 +5,9 @@ It is an interval tree: a search tree of ranges in which each node knows the gre
 a treap. So single keys, prefixes and arbitrary ranges all take logarithmic time.
 """
 
-from __future__ import annotations
-
 import random
-from typing import Generic, TypeVar
 
 from quorate.store.api.limits import KEY_BYTES_MAX
-
-T = TypeVar("T")
 
 _AFTER_ALL_KEYS = b"\xff" * (KEY_BYTES_MAX + 2)
 """The key that stands in for the end of an unbounded range.
@@ -22,7 +17,7 @@ bounds. They would have no order, and `remove` could leave one of them in the tr
 """
 
 
-class IndexedRange(Generic[T]):
+class IndexedRange[T]:
     """A node of the tree.
 
     Attributes:
@@ -50,7 +45,7 @@ class IndexedRange(Generic[T]):
         return self
 
 
-class RangeIndex(Generic[T]):
+class RangeIndex[T]:
     """Stores values under ranges of keys, and finds the ranges that contain a given key.
 
     A range goes from `start` up to, but not including, `end`. If `end` is b"", the range has no
@@ -87,7 +82,7 @@ class RangeIndex(Generic[T]):
         return found
 
 
-def _search(node: IndexedRange[T] | None, key: bytes, found: list[IndexedRange[T]]) -> None:
+def _search[T](node: IndexedRange[T] | None, key: bytes, found: list[IndexedRange[T]]) -> None:
     while node is not None and key < node.reach:
         if key < node.start:
             node = node.left
@@ -99,7 +94,7 @@ def _search(node: IndexedRange[T] | None, key: bytes, found: list[IndexedRange[T
         node = node.right
 
 
-def _split(
+def _split[T](
     node: IndexedRange[T] | None, pivot: IndexedRange[T]
 ) -> tuple[IndexedRange[T] | None, IndexedRange[T] | None]:
     """Split a tree into the nodes before `pivot` and those after it. `pivot` is in neither."""
@@ -114,7 +109,9 @@ def _split(
     return before, node.update_reach()
 
 
-def _join(before: IndexedRange[T] | None, after: IndexedRange[T] | None) -> IndexedRange[T] | None:
+def _join[T](
+    before: IndexedRange[T] | None, after: IndexedRange[T] | None
+) -> IndexedRange[T] | None:
     """Join two trees into one. All nodes of `before` must sort before those of `after`."""
     if before is None or after is None:
         return before or after

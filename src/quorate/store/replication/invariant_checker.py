@@ -1,7 +1,5 @@
 """Decides when a simulated replica checks its whole store; see `state/invariants.py`."""
 
-from __future__ import annotations
-
 from quorate.store.state.state_machine import StateMachine
 
 OBJECTS_PER_ENTRY = 100

@@ -7,8 +7,6 @@ compare. A replica only ever stops itself.
 See docs/design/store.md#a-replica-with-a-wrong-state-stops-itself.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -6,8 +6,6 @@ others apply, their stores would diverge. So the limits are recorded in the log,
 rejects the same writes.
 """
 
-from __future__ import annotations
-
 import time
 
 from quorate._platform.process_info import memory_limit

@@ -5,8 +5,6 @@ own. A flood of one kind neither fills the disk nor hides the other kinds. A log
 not apply that limit, because the replicas on simulated hosts share the global loggers.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections import deque

@@ -1,7 +1,5 @@
 """Sends the responses to reads as fast as each client accepts them, without blocking the loop."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import deque

@@ -7,8 +7,6 @@ replica overwrites one small record after each entry, before it responds.
 See docs/design/store.md#a-replica-with-a-wrong-state-stops-itself.
 """
 
-from __future__ import annotations
-
 import os
 import struct
 from pathlib import Path

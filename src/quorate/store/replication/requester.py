@@ -3,8 +3,6 @@
 Importing this module does not load any consensus protocol.
 """
 
-from __future__ import annotations
-
 from typing import Any, Protocol
 
 from quorate.store.api.errors import Code, ServiceError, error_for

@@ -6,8 +6,6 @@ have fallen behind the log. A snapshot is a file `<slot>.state` in the format of
 Without that marker, a file that was cut between two records would load as a store with fewer keys.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging
@@ -17,7 +15,6 @@ import time
 from collections.abc import Awaitable, Callable, Iterator
 from itertools import chain, islice
 from pathlib import Path
-from typing import TypeVar
 
 from quorate._platform import files
 from quorate._util.decoding import DECODE_ERRORS
@@ -38,7 +35,6 @@ from quorate.store.state.state_machine import (
 )
 
 log = logging.getLogger(__name__)
-T = TypeVar("T")
 
 SUFFIX = ".state"
 SAVING_FILE = "new state"
@@ -104,7 +100,7 @@ def snapshot_files(directory: Path, suffix: str = SUFFIX) -> list[Path]:
     return sorted(path for path in directory.glob("*" + suffix) if path.stem.isdecimal())
 
 
-def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
+def _decode[T](decode: Callable[[bytes], T], body: bytes) -> T:
     """Decode a record of a snapshot.
 
     Raises UsageError, and not StorageError, if that fails. The record's checksum was valid, so the

@@ -1,7 +1,5 @@
 """The counters of one replica. They are plain numbers, which cost a request next to nothing."""
 
-from __future__ import annotations
-
 from quorate._util.histogram import Histogram
 from quorate.store.api.messages import MONITORING_ID_MIN, Query
 

@@ -1,7 +1,5 @@
 """The changes that a store reports for the audit log. Reporting never affects its state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ A record is its length in 4 bytes, big-endian, followed by msgpack. The checksum
 precedes it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import os

@@ -1,10 +1,8 @@
 """A consistent view of a range of keys, read chunk by chunk while the store changes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import islice
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 from sortedcontainers import SortedDict
@@ -24,10 +22,9 @@ LEASE: Final = 4
 values, but are slower to use than plain integers."""
 Chunk = list[tuple[bytes, StoredItem]]
 """Keys with their items, in key order."""
-T = TypeVar("T")
 
 
-def in_chunks(records: Iterable[T]) -> Iterator[list[T]]:
+def in_chunks[T](records: Iterable[T]) -> Iterator[list[T]]:
     """Group records into chunks. A record that is larger than CHUNK_BYTES gets its own chunk."""
     chunk: list[T] = []
     chunk_bytes = 0

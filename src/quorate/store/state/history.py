@@ -5,8 +5,6 @@ replicated state. A transaction may read at an earlier revision, so replicas wou
 disagreed on the oldest revision that can be read.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator
 from operator import itemgetter

@@ -9,8 +9,6 @@ pass them on to other replicas in its snapshots. There are two kinds of checks:
   to the size of the store. Simulations run it through `replication/invariant_checker.py`.
 """
 
-from __future__ import annotations
-
 from quorate.errors import ProtocolBug
 
 

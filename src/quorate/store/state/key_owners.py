@@ -1,7 +1,5 @@
 """Records which user last wrote each key, so that the key counts towards that user's quota."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 

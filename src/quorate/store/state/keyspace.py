@@ -1,7 +1,5 @@
 """The keys of the store, in order, with their values and revisions."""
 
-from __future__ import annotations
-
 import contextlib
 import heapq
 from collections.abc import Iterator, Mapping

@@ -8,8 +8,6 @@ charges those to the same quota.
 See docs/design/store.md#each-user-has-one-quota.
 """
 
-from __future__ import annotations
-
 import enum
 
 from quorate.store.api.key_layout import is_coordination_key

@@ -1,7 +1,5 @@
 """Reports the memory usage of users, and builds the paginated list of leases."""
 
-from __future__ import annotations
-
 import heapq
 from collections import Counter
 from typing import Protocol

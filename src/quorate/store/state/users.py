@@ -8,8 +8,6 @@ Permissions are not checked here. Under Paxos, the leader checks them before it 
 (`replication/pbft/access.py`).
 """
 
-from __future__ import annotations
-
 import heapq
 import math
 from zlib import crc32

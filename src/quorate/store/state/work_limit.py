@@ -5,8 +5,6 @@ one rejects, and their states would diverge. One unit is the work of changing on
 few microseconds.
 """
 
-from __future__ import annotations
-
 from quorate.store.state.rules import ENTRY_WORK
 
 

@@ -15,12 +15,10 @@ Replicas thus still recognize those keys, and the existing permissions can cover
 Source: the package `client/v3/namespace` of etcd.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import quote
 
 import msgspec
@@ -38,8 +36,6 @@ from quorate.store.transports.transport import ClientTransport
 from quorate.store.transports.watch import WatchBuffer, WatchSpec
 
 NAMESPACE_VARIABLE = "QUORATE_NAMESPACE"
-
-Request = TypeVar("Request")
 
 
 def checked_namespace(namespace: str, source: str = "namespace") -> str:
@@ -106,7 +102,7 @@ class KeyMapping:
         first = stored + (start[len(kind) :] if start else b"\0")
         return first, prefix_end(stored) if is_open else stored + end[len(kind) :]
 
-    def request_to_store(self, request: Request) -> Request:
+    def request_to_store[Request](self, request: Request) -> Request:
         """Translate a command, a read, or a part of a transaction. One without keys is kept."""
         translated: Any = request
         match request:

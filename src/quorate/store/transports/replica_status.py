@@ -1,7 +1,5 @@
 """What a client learns when it asks a replica for its status."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.errors import QuorateError, UsageError

@@ -1,7 +1,5 @@
 """The reasons for which a call may outlast its timeout; see `native.server_start`."""
 
-from __future__ import annotations
-
 import enum
 
 

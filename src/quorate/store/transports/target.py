@@ -1,7 +1,5 @@
 """The interface that every kind of store implements."""
 
-from __future__ import annotations
-
 import enum
 import math
 from abc import ABC, abstractmethod

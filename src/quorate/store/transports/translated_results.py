@@ -1,19 +1,15 @@
 """Translates the result of a request that was rewritten before it was sent."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate.store.api.errors import OutcomeUnknown, outcome_of
 from quorate.store.api.results import WriteResult
 
-T = TypeVar("T")
 
-
-def translated_result(
+def translated_result[T](
     source: asyncio.Future[Any], translate: Callable[[Any], T]
 ) -> asyncio.Future[T]:
     """Return a future for the translated result of `source`. Cancelling it cancels `source`."""

@@ -4,8 +4,6 @@
 for etcd. A `StoreTarget` creates the right one; all code above this interface is the same for both.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any, Protocol
 

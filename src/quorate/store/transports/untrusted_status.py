@@ -4,8 +4,6 @@ A report is taken only as its replica's claim about itself. The membership comes
 configuration, and a replica counts as the leader only if at least one correct replica agrees.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections import Counter

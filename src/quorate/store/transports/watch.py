@@ -1,7 +1,5 @@
 """Watches, which deliver whole revisions in order and resume without a gap after a reconnect."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math
@@ -320,7 +318,7 @@ class WatchTable:
             watch.fail(Unavailable(why))
 
 
-class AsyncChangeStream(AsyncGenerator[Change, None]):
+class AsyncChangeStream(AsyncGenerator[Change]):
     """The changes of a watch, for `async for` or `anext`.
 
     Created by `AsyncClient.watch`.

@@ -3,8 +3,6 @@
 To study the source, read `strategy` first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

@@ -6,8 +6,6 @@ holds for all of them. Byzantine nodes share their keys, and can sign with no ot
 Source: Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982, section 1.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

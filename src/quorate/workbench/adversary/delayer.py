@@ -1,7 +1,5 @@
 """Delay: a node that sends correct messages, but late."""
 
-from __future__ import annotations
-
 from typing import Self
 
 from quorate.kernel import By, Effect, Event, Process, SetTimer, Timeout

@@ -1,7 +1,5 @@
 """Equivocation: sending different messages to different nodes."""
 
-from __future__ import annotations
-
 import enum
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Strategies that corrupt messages, without using the keys of other nodes."""
 
-from __future__ import annotations
-
 import enum
 import functools
 import random

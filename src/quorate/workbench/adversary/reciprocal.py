@@ -8,8 +8,6 @@ Source: Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005, s
 costs, predictable communication).
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Effect, Event, Map, NodeId, Receive, Timeout
 from quorate.kernel.events import core
 from quorate.workbench.adversary.strategy import Envelope, Strategy, envelope_of

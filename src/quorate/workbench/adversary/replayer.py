@@ -1,7 +1,5 @@
 """Replay: a node that sends its earlier messages again."""
 
-from __future__ import annotations
-
 from quorate.kernel import Effect, Event, Timeout
 from quorate.kernel.events import core
 from quorate.workbench.adversary.strategy import Strategy, envelope_of

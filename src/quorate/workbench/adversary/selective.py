@@ -1,7 +1,5 @@
 """Omission: a node that sends correct messages, but only to some of the other nodes."""
 
-from __future__ import annotations
-
 from quorate.kernel import Effect, Event
 from quorate.workbench.adversary.strategy import Strategy, envelope_of
 

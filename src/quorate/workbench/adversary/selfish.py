@@ -3,8 +3,6 @@
 Source: Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005, section 2.
 """
 
-from __future__ import annotations
-
 import types
 from typing import ClassVar
 

@@ -1,7 +1,5 @@
 """Silence: a node that receives messages and sends none."""
 
-from __future__ import annotations
-
 from quorate.kernel import Effect, Event, Send
 from quorate.kernel.process import unwrapped
 from quorate.workbench.adversary.strategy import Strategy

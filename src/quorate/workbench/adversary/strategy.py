@@ -5,8 +5,6 @@ fields, handlers and durable state. The kernel prevents it from sending under an
 and from signing with another node's key (`kernel/signatures.py`).
 """
 
-from __future__ import annotations
-
 import enum
 import functools
 import types

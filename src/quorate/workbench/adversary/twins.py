@@ -5,8 +5,6 @@ Together they equivocate, vote twice and lose state, although neither deviates f
 Source: Bano et al., Twins: BFT Systems Made Robust, OPODIS 2021, section 3.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Self
 

@@ -12,8 +12,6 @@ Every fact is read from the run. The search only selects among those facts. If t
 property badly, the explanation is too long or too short, but it never states something false.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 
@@ -130,7 +128,7 @@ def _state_at_violation(world: World, trace: Trace, name: str) -> tuple[int, dic
             execution.gone.add(record.node)
         try:
             execution.happen(record.node, record.event, index not in silent)
-        except (Impossible, UsageError):
+        except Impossible, UsageError:
             return index, execution.roles()
         if name in execution.monitor.broken:
             return index + 1, execution.roles()

@@ -1,7 +1,5 @@
 """Says how the clocks of a run drift, and how much drift the protocol assumes."""
 
-from __future__ import annotations
-
 from quorate.kernel import At, NodeId, Trace
 from quorate.workbench.trace_world import world_of
 

@@ -8,13 +8,11 @@ violated, the candidate is irrelevant. What remains violates the property on its
 Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, TSE 28(2) 2002.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 import time
 from collections.abc import Collection, Iterator, Mapping
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import msgspec
 
@@ -31,8 +29,6 @@ BLOCKS_MAX = 100
 """With more candidates than this, they are first taken away in blocks."""
 SEARCH_CPU_S = 5.0
 """After this much CPU time, the candidates that have not been tried are kept."""
-
-A = TypeVar("A")
 
 
 class _Emitted(NamedTuple):
@@ -66,7 +62,7 @@ class _RecordingState(GlobalState, frozen=True):
 
     asked: dict[type, None]
 
-    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
+    def outputs[A](self, cls: type[A]) -> list[tuple[NodeId, A]]:
         self.asked[cls] = None
         return GlobalState.outputs(self, cls)
 

@@ -1,7 +1,5 @@
 """Finds the sentence that says what a property requires."""
 
-from __future__ import annotations
-
 import ast
 import functools
 import inspect
@@ -69,7 +67,7 @@ def _attribute_docstrings(prop: Property) -> Iterator[str]:
 def _documented_variables(module: ModuleType) -> dict[str, str]:
     try:
         body = ast.parse(inspect.getsource(module)).body
-    except (OSError, TypeError, SyntaxError):
+    except OSError, TypeError, SyntaxError:
         return {}
     found = {}
     for pair in pairwise(body):

@@ -5,8 +5,6 @@ Quorate ships nine labs. To add a lab, define a `Lab` in a separate file.
 To study the source, read `lab` first.
 """
 
-from __future__ import annotations
-
 import importlib
 from pathlib import Path
 

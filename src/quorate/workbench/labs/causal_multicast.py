@@ -1,7 +1,5 @@
 """The lab on causal multicast."""
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Context,

@@ -1,7 +1,5 @@
 """The lab on failure detectors."""
 
-from __future__ import annotations
-
 import random
 
 import msgspec

@@ -4,8 +4,6 @@ Unlike `Faults.swarm`, they leave out what no handout prepares a student for, su
 disks. Their faults are dense and end after a few seconds, because grading has to be quick.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 

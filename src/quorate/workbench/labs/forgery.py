@@ -6,8 +6,6 @@ fields mean, so it takes each new value from the same field of another message. 
 to have the right type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The lab on Byzantine agreement."""
 
-from __future__ import annotations
-
 import random
 
 import msgspec

@@ -1,7 +1,5 @@
 """The files that `quorate lab start` writes: the handout and the skeleton."""
 
-from __future__ import annotations
-
 import inspect
 import textwrap
 from importlib import resources

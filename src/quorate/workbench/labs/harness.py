@@ -1,7 +1,5 @@
 """Building blocks for the worlds of labs. They work with student actors of any design."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any

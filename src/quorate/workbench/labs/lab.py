@@ -1,7 +1,5 @@
 """The definition of a lab, and the solutions that students write for it."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The lab on leases and fencing tokens."""
 
-from __future__ import annotations
-
 import random
 
 import msgspec

@@ -5,8 +5,6 @@ outage is measured in the solution's own steps instead: whether its timers are s
 retries hundreds of times before a message gets through again.
 """
 
-from __future__ import annotations
-
 import itertools
 from typing import NamedTuple
 

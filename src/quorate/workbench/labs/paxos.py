@@ -1,7 +1,5 @@
 """The lab on consensus."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Actor, GlobalState, Send, Start, World

@@ -1,7 +1,5 @@
 """The lab on the normal case of PBFT."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable
 from functools import lru_cache, partial

@@ -1,7 +1,5 @@
 """The lab on reliable FIFO links."""
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Map, Message, NodeId, Output, Process, World, instance
 from quorate.kernel.process import runner_of
 from quorate.properties import link

@@ -1,7 +1,5 @@
 """The lab on replicated logs and linearizability."""
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, GlobalState, Message, NodeId, World, eventually
 from quorate.properties.history.models import TextRegister
 from quorate.properties.linearizable import Called, History, Returned, answered, linearizable

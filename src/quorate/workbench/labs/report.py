@@ -1,7 +1,5 @@
 """The result of grading a solution, as JSON and as JUnit XML."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 from xml.etree import ElementTree

@@ -1,7 +1,5 @@
 """The last stage of a lab: the student's actors run in real time, on TCP sockets and real files."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import tempfile

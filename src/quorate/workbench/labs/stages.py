@@ -1,7 +1,5 @@
 """The stages of a lab that run in virtual time, and the grade that each one gives."""
 
-from __future__ import annotations
-
 import enum
 import itertools
 import random

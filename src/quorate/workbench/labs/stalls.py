@@ -7,8 +7,6 @@ silence that the detector tolerates stops growing, the delays are bounded and th
 which is what eventual accuracy forbids.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The lab on atomic commit."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import GlobalState, Kind, NodeId, World

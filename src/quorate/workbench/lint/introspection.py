@@ -1,7 +1,5 @@
 """Inspects a user's code: which modules are theirs, and what a function's bytecode does."""
 
-from __future__ import annotations
-
 import dis
 import functools
 import traceback

@@ -4,19 +4,15 @@ A predicate gets the outputs and, in place of the actors, a mapping that notices
 returns without such an access, the result holds for these outputs in any state.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import Any, NoReturn, TypeVar, cast
+from typing import Any, NoReturn, cast
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, GlobalState, NodeId, Observer, Property, World
 from quorate.workbench.lint.introspection import returns_nothing
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 
 class ActorsRead(BaseException):
@@ -82,7 +78,7 @@ def _guarded(prop: Property) -> Property:
     return msgspec.structs.replace(prop, holds=holds)
 
 
-def restart_on_actor_access(function: F) -> F:
+def restart_on_actor_access[F: Callable[..., Any]](function: F) -> F:
     """Restart a function whenever a property turns out to read actors, with that property marked.
 
     The function's first argument is the world.

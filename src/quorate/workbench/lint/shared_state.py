@@ -1,7 +1,5 @@
 """Finds state that actors and predicates keep outside of fields, shared by all nodes and runs."""
 
-from __future__ import annotations
-
 import inspect
 import sys
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Examples are a message to an unknown node, a handler that is never called, and a
 nothing. A warning suggests the name that was probably meant.
 """
 
-from __future__ import annotations
-
 import difflib
 import inspect
 import time

@@ -1,13 +1,11 @@
 """Checks a world: runs an engine on it and gives a verdict on each property."""
 
-from __future__ import annotations
-
 import functools
 import gc
 import time
 from collections.abc import Callable
 from importlib.util import find_spec
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 
@@ -44,10 +42,9 @@ FIRST_REDUCED_STATES = 4_096
 ENGINES = ("numpy", "plain")
 HEADER = Header(protocol="", executor="check")
 CRASHES_MAX = 255
-F = TypeVar("F", bound=Callable[..., Any])
 
 
-def _requiring_a_world(function: F) -> F:
+def _requiring_a_world[F: Callable[..., Any]](function: F) -> F:
     """Raise UsageError if the first argument of a function is not a world."""
 
     @functools.wraps(function)

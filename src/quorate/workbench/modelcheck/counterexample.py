@@ -1,7 +1,5 @@
 """Converts the path to a state into the records of a trace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

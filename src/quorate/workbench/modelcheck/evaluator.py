@@ -1,10 +1,8 @@
 """Evaluates properties on states, once for all states that a predicate cannot tell apart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import chain
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from quorate.kernel import GlobalState, Kind, NodeId, Property
 from quorate.kernel.handler_coverage import noted
@@ -17,9 +15,6 @@ from quorate.workbench.modelcheck.world_model import Model
 
 Locals = tuple[int, ...]
 """A global state without its network: the number of each process's local state."""
-
-
-A = TypeVar("A")
 
 
 def state_verdict(
@@ -62,11 +57,11 @@ class _TrackingState:
         self.types.add(object)
         return self._outputs
 
-    def outputs(self, cls: type[A]) -> list[tuple[NodeId, A]]:
+    def outputs[A](self, cls: type[A]) -> list[tuple[NodeId, A]]:
         self.types.add(cls)
         return [(node, output) for node, output in self._outputs if isinstance(output, cls)]
 
-    def roles(self, cls: type[A]) -> Iterator[A]:
+    def roles[A](self, cls: type[A]) -> Iterator[A]:
         return (actor for actor in self.actors.values() if isinstance(actor, cls))
 
 

@@ -3,8 +3,6 @@
 There is a class for each kind of network.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Iterable, Iterator
 from functools import reduce

@@ -1,7 +1,5 @@
 """The local state of a process, its moves, and how one step of its actor is checked."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorate.errors import ProtocolBug, UsageError

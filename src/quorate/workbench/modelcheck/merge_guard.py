@@ -8,11 +8,9 @@ served first. The guard rejects such a handler instead.
 See docs/design/workbench.md#equal-states-must-behave-equally.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import cache, partial
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
@@ -23,7 +21,6 @@ from quorate.kernel.process import unwrapped
 from quorate.kernel.records import field_names
 from quorate.workbench.equal_values import SortedSet, with_sets_as
 
-T = TypeVar("T")
 Step = tuple[Actor, tuple[Effect, ...]]
 ADVICE = "iterate over sorted(…), pick with min(…), or let ctx.choose try each member"
 
@@ -90,7 +87,9 @@ class MergeGuard:
                     f"{brief(core(event))}: {ADVICE}"
                 )
 
-    def check_result(self, name: str, result: T, function: Callable[..., T], *values: Any) -> None:
+    def check_result[T](
+        self, name: str, result: T, function: Callable[..., T], *values: Any
+    ) -> None:
         """Verify that a property or observer gives the same result for other orders of its sets."""
         if any(other != result for other in self._in_each_order(function, *values)):
             raise UsageError(

@@ -1,7 +1,5 @@
 """The numpy engine: states are expanded many at a time, as packed rows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Any

@@ -5,8 +5,6 @@ process state; they are filled when the process state is first seen. A transitio
 its row. Each of its actions adds another one, which is looked up by action and process state.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Numbers for the joint states of a world's observers, and for the outputs that they see."""
 
-from __future__ import annotations
-
 from quorate.errors import ProtocolBug
 from quorate.kernel import NodeId, Observer, Output
 from quorate.workbench.modelcheck.merge_guard import MergeGuard

@@ -1,7 +1,5 @@
 """The plain engine: states are expanded one by one."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import product
 from typing import Any

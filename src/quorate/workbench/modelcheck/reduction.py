@@ -17,8 +17,6 @@ Dead       A message in an inbox is dead if its receiver ignores it in its curre
            a run in which messages are lost is still a run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any

@@ -1,7 +1,5 @@
 """The parts of the readable report of a check."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 from collections.abc import Callable, Sequence

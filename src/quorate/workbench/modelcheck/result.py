@@ -1,7 +1,5 @@
 """The result of checking a world: counts, and a verdict on each property."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -7,8 +7,6 @@ every successor generated, including known ones but not no-ops. `depth` counts t
 initial states are the first.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
 from itertools import pairwise

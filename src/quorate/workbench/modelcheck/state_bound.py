@@ -1,7 +1,5 @@
 """The bound of `World.within`: the states beyond it are judged, but not explored."""
 
-from __future__ import annotations
-
 from quorate.kernel.property import truth
 from quorate.workbench.modelcheck.evaluator import Locals, global_state_of
 from quorate.workbench.modelcheck.symmetry.soundness import SymmetricModel

@@ -6,8 +6,6 @@ few random accesses for each row, while sorting takes about twenty comparisons. 
 full, so no two states are ever confused.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

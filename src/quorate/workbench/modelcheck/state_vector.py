@@ -6,8 +6,6 @@ action on the state of each receiver. The number of crashes and the state of the
 their own columns. Process states and actions are numbered in the order in which they are found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import partial, reduce
 from itertools import product

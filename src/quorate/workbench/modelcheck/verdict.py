@@ -1,7 +1,5 @@
 """The verdict on one property."""
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

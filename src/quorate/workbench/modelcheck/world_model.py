@@ -23,8 +23,6 @@ Rounds    In lock-step, all nodes have a timer for each round. A node's timer ex
 Failures  A node whose handler raises an error stops permanently, which counts as a violation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import product
 from typing import Any

@@ -4,8 +4,6 @@ Mutants test the properties and the protocols. If no mutant breaks a property, t
 check nothing. If no mutant shows what happens without a check, that check may be unnecessary.
 """
 
-from __future__ import annotations
-
 import functools
 import importlib
 import importlib.util
@@ -23,8 +21,6 @@ from quorate.kernel import World, WorldMaker
 from quorate.protocols import delivering, worlds_of
 
 __all__ = ["Mutant", "build_world", "find_mutants", "mutant", "swapped", "world_maker"]
-
-Broken = TypeVar("Broken", bound=type)
 
 
 class Mutant(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,7 +61,7 @@ decorator runs.
 """
 
 
-def mutant(
+def mutant[Broken: type](
     *,
     breaks: str,
     world: WorldMaker | None = None,

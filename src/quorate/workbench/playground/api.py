@@ -1,7 +1,5 @@
 """The API of the playground's page: a single call with a JSON request and a JSON response."""
 
-from __future__ import annotations
-
 import enum
 import inspect
 import re

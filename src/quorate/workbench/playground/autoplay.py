@@ -1,7 +1,5 @@
 """The moves that the page makes when the player lets the run go on by itself."""
 
-from __future__ import annotations
-
 import math
 
 from quorate.kernel.events import core

@@ -1,7 +1,5 @@
 """Explains what the player's faults do to a run: who waits for a crashed node, and who lies."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Generates the forged messages that a traitor can send in place of a real one."""
 
-from __future__ import annotations
-
 import enum
 import sys
 from collections.abc import Callable, Collection, Iterable

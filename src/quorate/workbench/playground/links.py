@@ -1,7 +1,5 @@
 """The description of a run, and its encoding in the fragment of a link (the part after "#")."""
 
-from __future__ import annotations
-
 import base64
 import zlib
 from urllib.parse import parse_qsl

@@ -1,7 +1,5 @@
 """The moves that a player can make. Messages are numbered in the order in which they appear."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import NodeId, Timer

@@ -1,7 +1,5 @@
 """Converts a session to plain data for the page, including each button and the move it makes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

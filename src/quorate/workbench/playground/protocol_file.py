@@ -1,7 +1,5 @@
 """Keeps the code of a user's protocol up to date while the playground is running."""
 
-from __future__ import annotations
-
 import contextlib
 import linecache
 import sys

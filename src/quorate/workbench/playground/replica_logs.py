@@ -1,7 +1,5 @@
 """The logs of Multi-Paxos and PBFT replicas as a table, with a column for each slot."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterator
 

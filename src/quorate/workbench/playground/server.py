@@ -1,7 +1,5 @@
 """Serves the playground's page and API on the loopback interface."""
 
-from __future__ import annotations
-
 import threading
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer

@@ -5,8 +5,6 @@ and a trace leaves out: the copies of messages that are in flight, cut links, an
 only moves forward, to the time at which the chosen message or timer is due.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Collection, Hashable
 from typing import NamedTuple

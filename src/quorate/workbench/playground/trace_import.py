@@ -1,7 +1,5 @@
 """Converts traces from the model checker and the simulator into moves of the playground."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

@@ -1,7 +1,5 @@
 """Evaluates each property in the current state of a session."""
 
-from __future__ import annotations
-
 import enum
 from collections import Counter
 from typing import Any

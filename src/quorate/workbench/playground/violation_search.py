@@ -1,7 +1,5 @@
 """Asks the model checker for the shortest way from the state of a session to a violation."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 
 import msgspec

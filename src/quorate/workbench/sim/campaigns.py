@@ -1,7 +1,5 @@
 """Campaigns: runs of many seeds on all cores. The result does not depend on the number of cores."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import BrokenExecutor, Executor
@@ -325,7 +323,7 @@ def _adding_command_to_errors(task: Task, seed: int) -> Iterator[None]:
 
 def _batches(
     task: Task, seeds: range, executor: Executor | None, stop_at_failure: bool
-) -> Generator[Batch, None, None]:
+) -> Generator[Batch]:
     """Yield the runs of all seeds in batches, in the order of the seeds.
 
     The first few seeds form a batch of their own, so that the campaign can end early if all of

@@ -4,8 +4,6 @@ Python hashes text differently in each process, which changes the iteration orde
 short runs are repeated here, and in processes with other hash seeds.
 """
 
-from __future__ import annotations
-
 import os
 import pickle
 import random

@@ -7,8 +7,6 @@ damage, because a node that recovers to a wrong state misleads others without kn
 Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018, section 2.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 from itertools import pairwise

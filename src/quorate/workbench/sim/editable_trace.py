@@ -4,8 +4,6 @@ When a step is dropped, the steps that depend on it change or become impossible.
 still be performed: an arrival brings what its cause sends now, and impossible entries are skipped.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict, deque
 from collections.abc import Sequence
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ Each kind of fault has its own random stream, so that a change to one leaves the
 Events are totally ordered by time, then by sequence number, so a seed gives the same run anywhere.
 """
 
-from __future__ import annotations
-
 import random
 import sys
 from collections.abc import Iterable, Mapping

@@ -3,8 +3,6 @@
 The engine creates these parts, so they cannot import its class.
 """
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from quorate.workbench.sim.event_queue import EventQueue

@@ -1,7 +1,5 @@
 """Virtual time: the queue of the future events of a run. Nothing is random here."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from heapq import heappush
 from itertools import count

@@ -1,7 +1,5 @@
 """The run of a protocol in which nothing fails."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from quorate.kernel import Header, Trace, World

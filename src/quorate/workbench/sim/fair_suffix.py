@@ -1,7 +1,5 @@
 """Continues a run under a fair schedule once faults have ceased."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import Any, NamedTuple
 

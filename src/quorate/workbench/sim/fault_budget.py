@@ -7,8 +7,6 @@ the quorum systems in the actors' fields. Traitors count as lost, because nobody
 Source: TigerBeetle, ClusterFaultAtlas of its simulator (src/testing/storage.zig).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from quorate.kernel import NodeId, QuorumSystem, World

@@ -1,7 +1,5 @@
 """The values of fault settings: enumerations, their text form, and which ones go together."""
 
-from __future__ import annotations
-
 import enum
 from typing import Any
 

@@ -5,8 +5,6 @@ then also waits until such a message arrives. An act can therefore hit the leade
 advance which node leads.
 """
 
-from __future__ import annotations
-
 import enum
 from pathlib import Path
 from typing import Any

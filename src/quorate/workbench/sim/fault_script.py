@@ -4,8 +4,6 @@ Messages take 1 ms, and a given timer of a node takes the same time in every run
 the same up to the first fault in which they differ.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from heapq import heappop, heappush

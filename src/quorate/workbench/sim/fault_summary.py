@@ -1,7 +1,5 @@
 """The faults in a trace: crashes, and messages that were lost, late or duplicated."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

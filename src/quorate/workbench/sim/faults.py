@@ -1,7 +1,5 @@
 """The faults that the simulator can cause to nodes and messages."""
 
-from __future__ import annotations
-
 import enum
 from typing import Any
 

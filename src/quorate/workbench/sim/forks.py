@@ -1,14 +1,9 @@
 """Cheap copies of the state of a run. Actors and messages are immutable, so copies share them."""
 
-from __future__ import annotations
-
-from typing import TypeVar
-
-T = TypeVar("T")
 _CONTAINERS = frozenset({dict, list, set})
 
 
-def shallow_fork(original: T) -> T:
+def shallow_fork[T](original: T) -> T:
     """Copy an object, and those of its attributes that are dicts, lists or sets.
 
     The caller must copy whatever else can change, such as a list within a dict.

@@ -6,8 +6,6 @@ many steps and half as much time as it took to get there. If a property fails by
 again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from quorate.workbench.sim.engine import Simulation

@@ -1,7 +1,5 @@
 """Checks the properties of a world during a run, and records which are violated or reached."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Mapping
 
 from quorate.errors import UsageError

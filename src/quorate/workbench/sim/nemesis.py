@@ -1,7 +1,5 @@
 """Causes crashes, pauses, partitions and disk faults, until the world is healed."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from functools import partial

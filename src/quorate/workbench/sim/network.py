@@ -7,8 +7,6 @@ Source: Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchr
 1988.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 
 from quorate.kernel import Event, For

@@ -1,7 +1,5 @@
 """A process in the simulated world: its actor, and the faults that affect it."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import Any

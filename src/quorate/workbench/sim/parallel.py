@@ -3,8 +3,6 @@
 Results come in the order of the work, so nothing depends on which process did what, or when.
 """
 
-from __future__ import annotations
-
 import importlib
 import multiprocessing
 import os
@@ -13,14 +11,11 @@ import threading
 from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import BrokenExecutor, Executor, Future, ProcessPoolExecutor
 from contextlib import contextmanager
-from typing import Any, TypeVar
+from typing import Any
 from weakref import WeakSet
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-
-W = TypeVar("W")
-R = TypeVar("R")
 
 CONNECT_S = 5
 AHEAD = 64
@@ -30,9 +25,9 @@ _failed_executors: WeakSet[Executor] = WeakSet()
 """The executors about which the user has been warned."""
 
 
-def spread(
+def spread[W, R](
     function: Callable[[W], R], work: Sequence[W], executor: Executor | None
-) -> Generator[R, None, None]:
+) -> Generator[R]:
     """Apply `function` to each piece of work, in order; without an executor, in this process.
 
     Work that fails in another process is repeated in this one, with a warning if it then succeeds.

@@ -3,8 +3,6 @@
 Source: the shapes of Jepsen's nemesis (jepsen.nemesis: halves, bridge, majorities-ring).
 """
 
-from __future__ import annotations
-
 import enum
 import random
 from collections.abc import Iterable

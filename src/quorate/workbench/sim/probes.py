@@ -12,8 +12,6 @@ and only the world's invariants judge it.
 See docs/design/workbench.md#each-decision-is-probed.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import combinations

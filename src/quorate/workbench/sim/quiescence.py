@@ -3,10 +3,8 @@
 Nodes at rest may still repeat themselves, for example by asking the same question again and again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from quorate.kernel import (
     Actor,
@@ -41,10 +39,7 @@ class Node(Protocol):
     up: bool
 
 
-N = TypeVar("N", bound=Node)
-
-
-def arrival(hosts: Mapping[NodeId, N], envelope: Envelope) -> tuple[N, Event]:
+def arrival[N: Node](hosts: Mapping[NodeId, N], envelope: Envelope) -> tuple[N, Event]:
     """Return the node that receives a message, and the event of the message's arrival.
 
     `hosts` maps each role to the node that runs it.

@@ -1,7 +1,5 @@
 """Records the steps of a run, and links each arrival of a message to the step that sent it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.kernel import Effect, Event, Message, NodeId, Receive, Record

@@ -1,7 +1,5 @@
 """Runs a recorded trace again, step by step, and tests whether every step is the same."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Sequence
 from functools import partial

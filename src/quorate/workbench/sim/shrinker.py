@@ -21,8 +21,6 @@ Source       Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing 
              28(2) 2002; Scott et al., Minimizing Faulty Executions, NSDI 2016
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any

@@ -1,7 +1,5 @@
 """Runs one seed: a phase with faults, then one without, in which the properties must hold."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate._util.garbage_collection import gc_disabled

@@ -8,8 +8,6 @@ Source: Merlin and Schweitzer, Deadlock Avoidance in Store-and-Forward Networks,
 on Communications 28(3) 1980; the lecture, "Bounded links, blocking send: may deadlock".
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Hashable
 from functools import partial

@@ -4,8 +4,6 @@ The order of the draws is part of what a seed means: changing it changes every r
 Source: Groce et al., Swarm Testing, ISSTA 2012.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from typing import Any

@@ -4,8 +4,6 @@ Source: the lecture, "The network"; Dally and Towles, Principles and Practices o
 Networks, 2004, chapters 3 and 5 (torus and hypercube) and 14 (deadlock).
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Sequence
 

@@ -3,8 +3,6 @@
 A message stays deliverable once sent, so loss, duplication and reordering need no events.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorate.errors import UsageError
@@ -175,7 +173,7 @@ class Execution:
 
         try:
             effects = self._step(process, event)
-        except (Impossible, UsageError):
+        except Impossible, UsageError:
             raise
         except Exception as error:
             self.monitor.fail(node, error)

@@ -17,8 +17,6 @@ Rounds   On the network ROUNDS, all messages arrive before any timer expires, an
 Lies     A Byzantine node may send any message of `World.byzantine` at any moment.
 """
 
-from __future__ import annotations
-
 import enum
 import random
 from collections import deque

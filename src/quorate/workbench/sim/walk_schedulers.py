@@ -4,8 +4,6 @@ Each walk draws its own probabilities, because no single mix finds all bugs.
 Source: Groce et al., Swarm Testing, ISSTA 2012.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Collection, Hashable
 from operator import attrgetter

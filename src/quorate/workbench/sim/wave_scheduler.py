@@ -13,8 +13,6 @@ act only on request, it takes the clients for the leaders. The walks are then st
 they are unlikely to find a bug in the use of quorums.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

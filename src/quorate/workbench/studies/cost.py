@@ -8,8 +8,6 @@ Source: Gray and Lamport, Consensus on Transaction Commit, TODS 31(1) 2006, sect
 Command: `quorate bench cost`.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

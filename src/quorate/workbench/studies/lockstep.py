@@ -7,8 +7,6 @@ Source: the scenarios of Fischer, Lynch and Merritt, Easy Impossibility Proofs f
 Consensus Problems, Distributed Computing 1(1) 1986.
 """
 
-from __future__ import annotations
-
 import heapq
 import itertools
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -7,8 +7,6 @@ finds need the model checker: `quorate check PROTOCOL --mutants`.
 Command: `quorate simulate PROTOCOL --mutants`, or `--all --mutants`.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Sequence
 from concurrent.futures import Executor

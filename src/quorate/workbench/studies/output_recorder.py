@@ -1,7 +1,5 @@
 """Simulations that record every output with its virtual time, for studies of latency."""
 
-from __future__ import annotations
-
 from quorate.kernel import NodeId, Output, World
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults

@@ -8,8 +8,6 @@ Source: Lampson, How to Build a Highly Available System Using Consensus, WDAG 19
 Command: `quorate bench timeouts`.
 """
 
-from __future__ import annotations
-
 import statistics
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Plots of measurements. The same data always produces the same file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from importlib.util import find_spec

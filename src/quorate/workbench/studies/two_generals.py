@@ -11,8 +11,6 @@ Communications, SOSP 1975; Lynch, Distributed Algorithms, 1996, section 5.1.
 Command: `quorate simulate two_generals --scenario two-generals`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import product
 

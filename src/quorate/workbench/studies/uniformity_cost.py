@@ -9,8 +9,6 @@ Source: Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Mult
 1991. Command: `quorate bench uniformity`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

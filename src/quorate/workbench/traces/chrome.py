@@ -5,8 +5,6 @@ Source: Google, Trace Event Format. A node is a process with one thread; a step 
 instants.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Measures the cost of a run on its space-time diagram, with the usual definitions."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

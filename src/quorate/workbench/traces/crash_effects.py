@@ -1,7 +1,5 @@
 """The consequences of the crashes in a trace: steps that had no effect, and nodes that stop."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from quorate.kernel import Crash, NodeId, Record

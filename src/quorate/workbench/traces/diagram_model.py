@@ -3,8 +3,6 @@
 Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7) 1978.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable
 

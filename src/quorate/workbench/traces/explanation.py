@@ -3,8 +3,6 @@
 The terminal, the playground, the HTML viewer and the lecture all draw this one structure.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import NodeId

@@ -1,7 +1,5 @@
 """Writes trace files, in the format given by the end of the file's name."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from pathlib import Path
 

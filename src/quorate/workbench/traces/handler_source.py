@@ -3,8 +3,6 @@
 Handlers are pure, so repeating a step is safe, and executors need not record anything.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import inspect

@@ -5,8 +5,6 @@ fast as a hundred. The diagram is embedded as compressed JSON, which consists of
 and a table that holds each distinct text once.
 """
 
-from __future__ import annotations
-
 import base64
 import html as escaping
 import importlib.resources

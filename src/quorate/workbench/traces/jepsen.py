@@ -7,8 +7,6 @@ faults of nodes and links, are `info` entries without a client.
 Source: jepsen-io/history, README.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

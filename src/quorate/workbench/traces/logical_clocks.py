@@ -7,8 +7,6 @@ Sources: Lamport, Time, Clocks, and the Ordering of Events in a Distributed Syst
 Mattern, Virtual Time and Global States of Distributed Systems, 1989; Fidge 1988.
 """
 
-from __future__ import annotations
-
 from quorate.workbench.traces.diagram_model import SpaceTime
 
 Clock = tuple[int, ...]
@@ -25,7 +23,7 @@ def vector_clocks(diagram: SpaceTime) -> list[Clock]:
     for step in diagram.steps:
         clock = list(latest_by_node[step.node])
         if (sent := diagram.cause(step)) is not None:
-            clock = list(map(max, clock, clocks[sent]))
+            clock = list(map(max, clock, clocks[sent], strict=False))
         clock[step.node] += 1
         latest_by_node[step.node] = tuple(clock)
         clocks.append(latest_by_node[step.node])

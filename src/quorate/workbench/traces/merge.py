@@ -4,8 +4,6 @@ An actor's state and the event determine its next step. So a recording can be fo
 each step must have been possible, and must have had the recorded effects.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress

@@ -5,8 +5,6 @@ cross if it was lost, and otherwise with an open arrow and its fate in words.
 Source: mermaid.js.org/syntax/sequenceDiagram.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from quorate.kernel import Crash, Start, Timeout

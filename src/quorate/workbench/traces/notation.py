@@ -4,8 +4,6 @@ The lines that are stored in a trace use `kernel.brief`, which needs no context.
 belongs to one run, because it numbers digests in the order in which they appear.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Reads trace files: lines of JSON that begin with a header, as `Trace.write` writes them."""
 
-from __future__ import annotations
-
 from functools import reduce
 from operator import or_
 from pathlib import Path

@@ -6,8 +6,6 @@ draws arrows from clocks alone: each node's own entries count 1, 2, 3, …, and 
 clock must log its own steps. So a message's text is part of the steps that send and receive it.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel.events import core

@@ -4,8 +4,6 @@ The parameter `show` formats values. It is `brief` for the lines that a trace st
 `Notation` for text that people read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import groupby, zip_longest

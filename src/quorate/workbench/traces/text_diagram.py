@@ -8,8 +8,6 @@
 *        a step that violates the property     ≠      a step in which a mutant differs
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Writes the explanation of a violation, and the details of a step, as text for a terminal."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """PBFT, rule by rule: Castro and Liskov, OSDI 1999 and TOCS 20(4) 2002. Normal operation."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

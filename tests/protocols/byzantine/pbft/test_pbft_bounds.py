@@ -1,7 +1,5 @@
 """The bounds on messages: nothing larger is handled, and a correct replica sends nothing larger."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The agreed clock of PBFT: stamps, ticks, and requests that wait too long."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The beginning of a new view: known cases, some from bugs of other systems, and random sets S."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from itertools import combinations
 

@@ -4,8 +4,6 @@ Castro and Liskov, TOCS 20(4) 2002, section 5.1; Berger, Reiser and Bessani, SRD
 al., NSDI 2009, section 4.2; and timeouts of views, TOCS section 4.5.1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """The rules that make forgotten votes harmless. The window is 4, and the interval 2."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """PBFT with the service of a host instead of the built-in one: all execute the same, once."""
 
-from __future__ import annotations
-
 import hashlib
 import random
 from typing import Any

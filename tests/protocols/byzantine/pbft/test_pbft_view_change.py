@@ -1,7 +1,5 @@
 """PBFT, rule by rule: replacing a primary. Castro and Liskov, TOCS 20(4) 2002, section 4.5."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The small worlds in which the checker finds mutants of PBFT are safe without them."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

@@ -1,7 +1,5 @@
 """View-synchronous multicast, rule by rule: Birman and Joseph, SOSP 1987; BSS, TOCS 9(3) 1991."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """What a group must survive, row by row: M1 to M6 of the catalogue of adversaries."""
 
-from __future__ import annotations
-
 import re
 from itertools import product
 

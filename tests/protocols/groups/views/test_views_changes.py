@@ -1,7 +1,5 @@
 """How a group changes: Birman and Joseph, SOSP 1987; Ricciardi and Birman, PODC 1991."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """A group after a total failure, and what a member outside the group tells its program."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Multi-Paxos, rule by rule: elections, and which leader a node follows."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Ballot, Flexible, Majority, Persist, Receive, Send, Start, Timeout

@@ -1,7 +1,5 @@
 """When the disk of n1 may vote, and what n1 makes of a greeting of n2. There are three voters."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

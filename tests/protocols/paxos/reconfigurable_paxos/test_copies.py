@@ -1,7 +1,5 @@
 """All three replicas start on copies of their disks, which may be of different ages."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

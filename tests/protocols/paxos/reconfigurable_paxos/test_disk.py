@@ -1,7 +1,5 @@
 """The stored identity of a disk, through restarts and copies."""
 
-from __future__ import annotations
-
 from quorate.kernel import Map
 from quorate.protocols.paxos.reconfigurable_paxos import Begin, Greet
 from quorate.protocols.paxos.reconfigurable_paxos.disk import DiskIdentity, PeerStart

@@ -1,7 +1,5 @@
 """A quorum counts the ids of disks. The disk of n3 is replaced, but its old machine still runs."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

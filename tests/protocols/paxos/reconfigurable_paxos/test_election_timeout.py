@@ -1,7 +1,5 @@
 """The backoff of the election timeout, which is 300 to 600 ms at first."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context
 from quorate.protocols.paxos.reconfigurable_paxos.election_timeout import ElectionTimeout
 

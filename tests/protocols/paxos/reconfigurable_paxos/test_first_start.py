@@ -1,7 +1,5 @@
 """The reports of blank disks from which the first node creates a cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import Ignore, Receive

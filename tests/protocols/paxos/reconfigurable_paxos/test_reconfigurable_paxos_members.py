@@ -1,7 +1,5 @@
 """Reconfigurable Multi-Paxos: changes of members while others crash, continue or remain alone."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """Bayou, rule by rule, and in every schedule of small worlds."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

@@ -1,7 +1,5 @@
 """The fence for files and for HTTP requests."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import os

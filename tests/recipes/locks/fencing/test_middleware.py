@@ -1,7 +1,5 @@
 """The fence in front of an HTTP server."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A real holder is paused until it has lost its lock. Only the fence prevents a doubled row."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """More calls arrive than an object can commit."""
 
-from __future__ import annotations
-
 import asyncio
 import dataclasses
 import time

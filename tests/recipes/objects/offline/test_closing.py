@@ -1,7 +1,5 @@
 """What happens to calls when a program with an offline directory ends."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import threading

@@ -3,12 +3,11 @@
 import threading
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field, make_dataclass
-from typing import Annotated, Any, NamedTuple
+from typing import Annotated, Any, NamedTuple, TypeAliasType
 from unittest import mock
 
 import attrs
 import pytest
-from typing_extensions import TypeAliasType
 
 import quorate
 from quorate.recipes.objects.schema.definition import definition_of

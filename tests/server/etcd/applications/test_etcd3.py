@@ -1,7 +1,5 @@
 """Node's client etcd3."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

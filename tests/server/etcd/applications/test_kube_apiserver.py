@@ -1,7 +1,5 @@
 """kube-apiserver, unchanged, keeps its objects in a Quorate cluster."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import time

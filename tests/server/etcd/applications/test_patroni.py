@@ -1,7 +1,5 @@
 """Patroni, unchanged, keeps one PostgreSQL primary with a Quorate cluster as its etcd."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

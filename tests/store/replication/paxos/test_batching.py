@@ -1,7 +1,5 @@
 """When requests of many connections go through the protocol together."""
 
-from __future__ import annotations
-
 from quorate._util.histogram import Histogram
 from quorate.store.replication.paxos.batching import Batcher
 

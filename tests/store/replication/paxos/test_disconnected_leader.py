@@ -1,7 +1,5 @@
 """When a follower stops waiting for a leader whose connection has closed."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """How much longer a replica with a slow disk waits for the others."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

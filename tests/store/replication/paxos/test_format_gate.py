@@ -1,7 +1,5 @@
 """A leader raises the format only if all members can apply it."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from unittest import mock

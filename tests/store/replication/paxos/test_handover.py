@@ -1,7 +1,5 @@
 """Whom a replica that stops asks, if anyone. `system/test_failover.py` has the rest."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from unittest import mock

@@ -1,7 +1,5 @@
 """Leases never end early, and end within a bound across restarts, reboots and elections."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Sequence

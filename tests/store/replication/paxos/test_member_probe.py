@@ -1,7 +1,5 @@
 """Before a membership change, the leader asks which members can vote."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 

@@ -1,7 +1,5 @@
 """Operators' commands change the members of a live cluster under load."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

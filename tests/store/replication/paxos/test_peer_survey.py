@@ -1,7 +1,5 @@
 """The survey of n1, with the test in the place of n2 and n3. n2 leads."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -1,7 +1,5 @@
 """Writes become entries of the log, and are answered when those are decided."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from unittest import mock

@@ -1,7 +1,5 @@
 """Reads wait until the store is known to be current."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

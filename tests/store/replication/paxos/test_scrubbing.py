@@ -1,7 +1,5 @@
 """Running replicas find damage in their files, and repair it from memory."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import os

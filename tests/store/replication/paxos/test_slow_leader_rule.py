@@ -1,7 +1,5 @@
 """When n1 hands over, with the test in the place of the survey. A check follows each 0.5 s."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -1,7 +1,5 @@
 """A replica fetches a snapshot from another one, in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno

@@ -1,7 +1,5 @@
 """Who the clients of a Byzantine cluster are, and what they have permission for."""
 
-from __future__ import annotations
-
 import time
 
 from msgspec.structs import replace

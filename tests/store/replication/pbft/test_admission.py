@@ -1,7 +1,5 @@
 """Which messages of clients reach PBFT, and whom they are charged to."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import BadMessage

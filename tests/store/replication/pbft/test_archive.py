@@ -1,7 +1,5 @@
 """The checkpoints of PBFT on disk: files of changes, and the snapshots that replace them."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 from collections.abc import Iterator

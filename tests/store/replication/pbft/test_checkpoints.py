@@ -1,7 +1,5 @@
 """A replica of PBFT takes and restores the checkpoints that its protocol asks for."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The execution of ordered operations: the agreed time, and the limits of one operation."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Fetching a Merkle tree from sources that may be slow, silent or faulty."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Replicas of different releases give the same responses, and raise the format together."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The Merkle tree of one table: its shape, and the difference between two trees."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 from quorate.store.replication.pbft import merkle

@@ -1,7 +1,5 @@
 """The service on PBFT: four replicas, one of which may lie. Clients believe two that agree."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The timeouts of PBFT adapt to a slow cluster, and no faulty replica can abuse that."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Reads on a Byzantine cluster are not ordered, and are linearizable all the same."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A cluster runs the configuration that the world `shipped` simulates."""
 
-from __future__ import annotations
-
 from msgspec.structs import asdict
 
 from quorate.protocols.byzantine import pbft

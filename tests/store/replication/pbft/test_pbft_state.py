@@ -1,7 +1,5 @@
 """Replicas of a PBFT cluster on simulated hosts return, lose power, and are lied to about state."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import nullcontext

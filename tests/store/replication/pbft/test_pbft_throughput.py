@@ -1,7 +1,5 @@
 """The minimum throughput replaces a primary that is slow on purpose, and spares a correct one."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

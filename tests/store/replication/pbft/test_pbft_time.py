@@ -1,12 +1,10 @@
 """Leases on PBFT end neither early nor late, whatever one replica does with the time."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import TypeVar, cast
+from typing import cast
 from unittest import mock
 
 import pytest
@@ -30,8 +28,6 @@ from support.system.cluster import replicas
 from support.system.liars.time import LIARS
 from support.system.simulated_pbft import NAMES, SimulatedCluster
 
-T = TypeVar("T")
-
 TTL_S = 2.0
 SKEW_S = Clocks().max_skew
 DELAY_S = Clocks().max_delay
@@ -42,10 +38,10 @@ SLACK_S = 0.3
 HOUR_S = 3_600.0
 PATIENT_S = 60.0
 
-Work = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[T]]
+type Work[T] = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[T]]
 
 
-def simulated(work: Work[T], liar: str = "", seed: int = 0) -> T:
+def simulated[T](work: Work[T], liar: str = "", seed: int = 0) -> T:
     """Run `work` beside four replicas whose clocks agree. The first primary may be a liar."""
 
     async def scenario(world: World) -> T:

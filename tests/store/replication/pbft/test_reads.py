@@ -1,7 +1,5 @@
 """Which reads a replica of PBFT serves without having them ordered."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import Any

@@ -1,7 +1,5 @@
 """What a replica of PBFT reports about itself, and whom it informs of changes to its store."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from unittest import mock

@@ -1,7 +1,5 @@
 """Serving the pieces of checkpoints: to whom, how fast, and how much."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest import mock
 

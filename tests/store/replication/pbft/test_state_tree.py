@@ -1,7 +1,5 @@
 """The Merkle tree of a store: it covers all state, depends on nothing else, and costs little."""
 
-from __future__ import annotations
-
 import cProfile
 import random
 from typing import Any

@@ -1,7 +1,5 @@
 """The rules by which a PBFT replica joins a store. The test plays the replica's peers."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from pathlib import Path

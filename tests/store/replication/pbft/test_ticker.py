@@ -1,7 +1,5 @@
 """When a replica of PBFT requests a tick for a lease that is due."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from unittest import mock

@@ -1,7 +1,5 @@
 """The feeds in which a replica of PBFT sends watched changes to its clients."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from pathlib import Path

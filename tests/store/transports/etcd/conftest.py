@@ -1,7 +1,5 @@
 """One etcd of one member for the tests that do it no harm."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """How long the channel waits for the response to a call, and when it keeps its member."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from typing import Any

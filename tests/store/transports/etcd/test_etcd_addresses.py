@@ -1,7 +1,5 @@
 """An address may lead to another member next time, or to another cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

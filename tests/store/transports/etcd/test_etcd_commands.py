@@ -1,7 +1,5 @@
 """The command line on etcd, and the import from it."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

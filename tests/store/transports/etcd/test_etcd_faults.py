@@ -1,7 +1,5 @@
 """The client while members of etcd are paused, killed, rebuilt and restored."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import shutil

@@ -1,7 +1,5 @@
 """Keys, transactions, leases, watches and locks on a real etcd."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

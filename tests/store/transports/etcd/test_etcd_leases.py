@@ -1,7 +1,5 @@
 """The client leaves no leases behind in etcd, and revokes none that is still in use."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from unittest import mock
 

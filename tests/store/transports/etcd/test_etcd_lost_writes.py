@@ -1,7 +1,5 @@
 """A program is told, once, that etcd has lost writes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import shutil

@@ -1,7 +1,5 @@
 """The client behind nginx and `etcd grpc-proxy`, and under the limits that proxies impose."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

@@ -1,7 +1,5 @@
 """The URL of etcd, its TLS, and its users."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """etcd carries out a write, and the client does not hear of it. Each recipe must stay right."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 from unittest import mock

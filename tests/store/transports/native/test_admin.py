@@ -1,7 +1,5 @@
 """Requests for the status of a replica."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A client that is closed while it waits for a relay leaves no socket behind."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest.mock import Mock
 

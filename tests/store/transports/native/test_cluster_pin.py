@@ -1,7 +1,5 @@
 """A client stays with its cluster, whichever other one answers at its addresses."""
 
-from __future__ import annotations
-
 import asyncio
 import pickle
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Connecting to a replica by the name of its host, and the messages that set up a connection."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import socket

@@ -1,7 +1,5 @@
 """What becomes of the link in use while its replica is suspected. The test plays the replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

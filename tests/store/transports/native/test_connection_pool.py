@@ -1,7 +1,5 @@
 """When a client opens, keeps and replaces its connections. The replicas only greet."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from unittest import mock

@@ -1,7 +1,5 @@
 """Batching, retries and timeouts, and how a client notices a silent leader."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from unittest import mock

@@ -1,7 +1,5 @@
 """A folder that was created by mistake must not pass for the store that was meant."""
 
-from __future__ import annotations
-
 import logging
 import queue
 import sqlite3

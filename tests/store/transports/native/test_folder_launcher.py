@@ -1,7 +1,5 @@
 """Starting the process that serves a folder, from any program."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """How a busy client surveys followers and chooses them, with the test as the replicas."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """Finding the leader, among replicas that are down, crowded or of another version."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno

@@ -1,7 +1,5 @@
 """How a program starts its machine's replicas, and waits for them. The replicas are stubs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """A running client follows the members of its cluster."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A client holds an unconfirmed response, with the test in the place of the replicas."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from itertools import combinations_with_replacement, count, product

@@ -1,7 +1,5 @@
 """Calls wait for a server that their client is starting."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import dataclasses

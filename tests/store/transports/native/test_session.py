@@ -1,7 +1,5 @@
 """A client's session: each write has one number, counts once, and reports its true outcome."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Only an unknown CA of an embedded cluster is explained by another secret."""
 
-from __future__ import annotations
-
 import ssl
 
 import pytest

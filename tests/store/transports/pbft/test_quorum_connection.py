@@ -1,7 +1,5 @@
 """What a client of a Byzantine cluster sends when it is closed, and says without a quorum."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """Which replicas a PBFT client uses."""
 
-from __future__ import annotations
-
 import re
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """Watches on a Byzantine cluster: one liar can neither invent, hide nor hold back a change."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

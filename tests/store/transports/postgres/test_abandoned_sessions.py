@@ -1,7 +1,5 @@
 """A process counts the silent sessions that it has left, until the server ends them."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

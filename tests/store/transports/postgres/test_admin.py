@@ -1,7 +1,5 @@
 """What commands may do with a store in PostgreSQL, and what they report."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A connection fails its request when the server is lost or silent, and leaves nothing behind."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import select

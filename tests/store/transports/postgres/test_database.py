@@ -1,7 +1,5 @@
 """What the client needs from a real PostgreSQL, and the errors if it does not get that."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """The follower, driven directly: what its clients get, and what it asks of the database."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """A process appends nothing that a process with the store's format could not apply."""
 
-from __future__ import annotations
-
 import pytest
 
 from campaigns.postgres.seeded import URL, database

@@ -1,7 +1,5 @@
 """What a link checks before a request reaches the follower, and what it tells its client."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

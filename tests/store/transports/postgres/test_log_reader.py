@@ -1,7 +1,5 @@
 """A reader applies the whole log or fails, and reports each change of its epoch."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 from typing import Any

@@ -1,7 +1,5 @@
 """A change notifies the watches of its key, and few others."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import pytest

@@ -1,7 +1,5 @@
 """The clients of a process share one follower, which stops after the last of them."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import Any

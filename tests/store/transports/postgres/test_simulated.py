@@ -1,7 +1,5 @@
 """The store on a model of PostgreSQL's tables. `guards.py` has the stories about safety."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 from unittest import mock

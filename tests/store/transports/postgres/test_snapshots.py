@@ -1,7 +1,5 @@
 """Who writes a snapshot, and what the first one of a store contains."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """The specifications of the store on PostgreSQL hold, and each of their guards is needed."""
 
-from __future__ import annotations
-
 import pytest
 
 from examples.specs.database_failover import DatabaseFailover

@@ -1,7 +1,5 @@
 """A step of the database's clock is noticed, and does not advance the store's time."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import pytest

@@ -1,7 +1,5 @@
 """A process's copy of the store is used only if it is whole, and the log still agrees with it."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest import mock
 

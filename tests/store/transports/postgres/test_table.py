@@ -1,7 +1,5 @@
 """The functions in the database, and their model: both must pass the same tests."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable

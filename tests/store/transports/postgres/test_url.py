@@ -1,7 +1,5 @@
 """URLs of PostgreSQL, and the channels of notifications."""
 
-from __future__ import annotations
-
 import itertools
 import pickle
 from unittest import mock

@@ -1,7 +1,5 @@
 """Command lines that run in other processes."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable
 

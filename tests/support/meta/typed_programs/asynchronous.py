@@ -1,7 +1,5 @@
 """A web service that uses the asyncio client."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TypedDict, assert_type
 

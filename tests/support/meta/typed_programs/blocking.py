@@ -1,7 +1,5 @@
 """A shop that uses the blocking client."""
 
-from __future__ import annotations
-
 import contextlib
 from dataclasses import dataclass
 from datetime import datetime, timedelta

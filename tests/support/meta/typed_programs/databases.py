@@ -1,7 +1,5 @@
 """A program that uses the fence, the outbox and atomic commit, with several drivers."""
 
-from __future__ import annotations
-
 import sqlite3
 from datetime import timedelta
 from typing import Any, assert_type

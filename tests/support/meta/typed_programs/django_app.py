@@ -1,7 +1,5 @@
 """The `jobs.py` of a Django app."""
 
-from __future__ import annotations
-
 from typing import assert_type
 
 import quorate

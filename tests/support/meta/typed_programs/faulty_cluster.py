@@ -1,7 +1,5 @@
 """The tests of a program, on real processes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import assert_type
 

@@ -1,7 +1,5 @@
 """A process group, with both clients."""
 
-from __future__ import annotations
-
 from typing import assert_type
 
 import quorate

@@ -1,7 +1,5 @@
 """A replicated object, a state machine and a decision, with both clients."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import dataclass
 from datetime import datetime

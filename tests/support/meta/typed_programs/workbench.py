@@ -1,7 +1,5 @@
 """A small protocol and a specification, which are checked and simulated."""
 
-from __future__ import annotations
-
 from typing import assert_type
 
 from quorate.workbench import (

@@ -1,7 +1,5 @@
 """The keys of one job in memory, to test its worker without replicas."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 from unittest import mock

@@ -1,7 +1,5 @@
 """Workers with one scheduled job on simulated hosts, and a record of its calls."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Workers with many jobs on simulated hosts, and what they write."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import defaultdict

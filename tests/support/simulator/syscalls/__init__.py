@@ -3,8 +3,6 @@
 Read `patches` first.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

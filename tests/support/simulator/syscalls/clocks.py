@@ -1,7 +1,5 @@
 """Replacements for the functions of `time`."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from functools import partial

@@ -1,7 +1,5 @@
 """Replacements for the sources of `random`, `secrets`, `tempfile` and `uuid`."""
 
-from __future__ import annotations
-
 import os
 import random
 import socket

@@ -1,7 +1,5 @@
 """Replacements for the file functions of `os`, and for `open()`."""
 
-from __future__ import annotations
-
 import builtins
 import errno
 import io

@@ -1,7 +1,5 @@
 """Replacements for the parts of asyncio whose order depends on addresses in memory."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from typing import Any

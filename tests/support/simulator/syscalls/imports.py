@@ -4,8 +4,6 @@ Only the first run executes a module's top-level code. If that code drew the hos
 or if its effects were undone with those of the programs, that run would differ from all later ones.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib._bootstrap

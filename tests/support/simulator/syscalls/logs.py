@@ -1,7 +1,5 @@
 """Captures the log messages of simulated programs, and restores logger settings after a run."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Replacements for sockets, name resolution and host names."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import os

@@ -1,7 +1,5 @@
 """Helpers for building the patches that replace system functions during a simulation."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Replacements for the functions that start, signal, identify or end a process."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

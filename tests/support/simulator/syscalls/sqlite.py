@@ -1,7 +1,5 @@
 """A replacement for `sqlite3.connect`. SQLite itself uses the real disk and the real clock."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator

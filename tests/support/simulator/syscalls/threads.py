@@ -1,7 +1,5 @@
 """Replacements for threads, thread pools and locks."""
 
-from __future__ import annotations
-
 import _thread
 import threading
 import time

@@ -3,8 +3,6 @@
 Usage: python -m support.sql.outbox.faulty_relay ENDPOINT NAME URL SIGNAL STEP MUTANT
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import os

@@ -1,7 +1,5 @@
 """The promises of the outbox as a check, and mutants that each lack one of its guards."""
 
-from __future__ import annotations
-
 import enum
 from collections import Counter
 from collections.abc import Mapping, Sequence

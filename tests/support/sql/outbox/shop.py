@@ -1,7 +1,5 @@
 """An outbox and its relays on simulated hosts."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import sqlite3

@@ -1,7 +1,5 @@
 """Accounts in a PostgreSQL and a MariaDB database, and ways to disturb a transfer between them."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator
 from typing import Any

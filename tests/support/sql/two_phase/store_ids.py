@@ -1,7 +1,5 @@
 """Changes the id of a running store."""
 
-from __future__ import annotations
-
 from quorate import Client, LocalCluster
 from quorate.cli import run
 from quorate.store.api.store_ids import fencing_token

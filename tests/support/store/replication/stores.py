@@ -1,7 +1,5 @@
 """Stores at a slot of the log, and directories with their snapshots."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Shorthands for writing to a state machine and reading from it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate import Item, RequestFailed

@@ -1,7 +1,5 @@
 """Replicas that only greet, and a search for their leader that a test drives."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from typing import Any

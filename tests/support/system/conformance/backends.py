@@ -1,7 +1,5 @@
 """The kinds of service that a client can use, and how they differ."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import Enum, auto

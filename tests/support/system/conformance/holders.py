@@ -4,8 +4,6 @@ python -m support.system.conformance.holders everything WHERE NAME
 python -m support.system.conformance.holders ledgers WHERE NAME FENCED_LEDGER UNFENCED_LEDGER
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

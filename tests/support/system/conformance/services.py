@@ -1,7 +1,5 @@
 """Starts the real service of each kind."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import time

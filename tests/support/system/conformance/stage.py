@@ -1,7 +1,5 @@
 """What a scenario is given, and the run of many scenarios at once through one outage."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """All scenarios, and their run on one service."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import os

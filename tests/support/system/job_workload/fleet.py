@@ -1,7 +1,5 @@
 """The workers of a job on simulated hosts, and the deployments that replace them."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import random

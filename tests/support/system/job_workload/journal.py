@@ -1,7 +1,5 @@
 """The true course of a run, as the test saw it. Times are in seconds since 1970."""
 
-from __future__ import annotations
-
 import enum
 import math
 from collections.abc import Callable, Iterable

@@ -16,8 +16,6 @@ trigger       each trigger is followed by a run, and no other extra run takes pl
 A fault excuses some of this while it lasts: a worker may die just after its function completed.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from itertools import pairwise

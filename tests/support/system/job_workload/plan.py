@@ -4,8 +4,6 @@ Each version says by a predicate of its own which seconds are due, so that the o
 with the schedules of the package.
 """
 
-from __future__ import annotations
-
 import math
 import random
 from collections.abc import Callable

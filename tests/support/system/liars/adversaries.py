@@ -1,7 +1,5 @@
 """The workbench's catalogue of adversaries, as replicas of the shipped service."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -5,8 +5,6 @@ plausible, and is then changed in one or two ways. One of those moves all number
 message by the same distance, which keeps that part consistent.
 """
 
-from __future__ import annotations
-
 import enum
 import random
 import types

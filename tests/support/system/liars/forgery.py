@@ -1,15 +1,11 @@
 """What all liars share: a way to forge what they send, and a record that they have really lied."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate.kernel import NodeId
 from quorate.server.replica import Server
 from quorate.store.replication.pbft.replicator import PbftReplicator
-
-T = TypeVar("T")
 
 Send = Callable[[Any], None]
 
@@ -18,7 +14,7 @@ def note_lie() -> None:
     """Called whenever a liar does what a correct replica would not. Tests replace it to count."""
 
 
-def instead(truth: object, told: T) -> T:
+def instead[T](truth: object, told: T) -> T:
     """Return `told`, and note a lie unless it is the truth."""
     if told != truth:
         note_lie()

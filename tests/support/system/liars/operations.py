@@ -1,7 +1,5 @@
 """Replicas of a PBFT cluster that misuse what they know of clients and keys, or fool operators."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import secrets

@@ -1,7 +1,5 @@
 """Replicas of a PBFT cluster that lie about reads, or that leave another replica out."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 
@@ -42,7 +40,9 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
             return true
         queries = msgspec.msgpack.decode(read.op, type=list[messages.Query])
         answers = msgspec.msgpack.decode(true.result, type=list[messages.ReadResponse])
-        return replace(true, result=framing.encode_body(list(map(forged, queries, answers))))
+        return replace(
+            true, result=framing.encode_body(list(map(forged, queries, answers, strict=False)))
+        )
 
     replicator.reads.reply = reply  # type: ignore[method-assign]
 

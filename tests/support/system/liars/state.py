@@ -1,7 +1,5 @@
 """Replicas of a PBFT cluster that lie about their state, or ask for too much of the others'."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

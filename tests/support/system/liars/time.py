@@ -1,7 +1,5 @@
 """Primaries of a PBFT cluster that bend the time, or keep it from passing."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from msgspec.structs import asdict

@@ -1,7 +1,5 @@
 """Replicas of a PBFT cluster that lie to the clients about their watches."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable
 from typing import Any

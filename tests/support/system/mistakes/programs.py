@@ -5,8 +5,6 @@ each has written to stderr. It imports everything once and then forks, so a prog
 milliseconds.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import importlib

@@ -1,7 +1,5 @@
 """Mistakes in setting up a program with jobs, and what Quorate must say about each."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

@@ -1,7 +1,5 @@
 """A client that makes backups and restores them, so that the journal can check their content."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from pathlib import Path

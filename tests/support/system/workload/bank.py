@@ -3,8 +3,6 @@
 An account that does not exist has a balance of 0, so the balances always add up to 0.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections import deque

@@ -17,8 +17,6 @@ progress      after the last fault, every client succeeds
 replicas      in the end, all members are up and in the same state
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Coroutine, Mapping
 from functools import partial

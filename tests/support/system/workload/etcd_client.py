@@ -1,7 +1,5 @@
 """A client of etcd's API on the replicas, with the few methods that the workload calls."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools
@@ -75,7 +73,7 @@ class EtcdClient:
         """The response to any other call."""
         return await self._call(method, **fields)
 
-    async def watch(self, since: int | None) -> AsyncGenerator[Change, None]:
+    async def watch(self, since: int | None) -> AsyncGenerator[Change]:
         """All changes after a revision, or after a snapshot. Raises Compacted and Unavailable."""
         if since is None:
             response = await self._call(Method.RANGE, **EVERYTHING)

@@ -1,7 +1,5 @@
 """The history of the store as watchers saw it, with which all other observations must agree."""
 
-from __future__ import annotations
-
 import zlib
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """A client that abandons leases, and checks that they end neither early nor late."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """Clients that take one lock in turn, and check that they are alone and that tokens rise."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from functools import partial

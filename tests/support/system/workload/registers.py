@@ -1,7 +1,5 @@
 """Clients that write and read single keys, and the check that their history is linearizable."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import random

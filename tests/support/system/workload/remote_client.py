@@ -3,8 +3,6 @@
 The history of its calls is recorded by the parent, and so survives a kill.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import pickle

@@ -1,7 +1,5 @@
 """An operator who changes the members, and checks that all replicas end in the same state."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The setting in which the clients of the workload run, simulated or live."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import random

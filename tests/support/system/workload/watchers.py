@@ -1,7 +1,5 @@
 """Clients that watch and mirror keys, and check that they get every revision whole and in order."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random
@@ -86,7 +84,7 @@ class Watchers:
                             self._setting.counts["etcd watched revisions"] += 1
                 except Compacted:
                     copy.since = None
-                except (Unavailable, TimeoutError):
+                except Unavailable, TimeoutError:
                     await asyncio.sleep(self._setting.think_s)
         self._journal.read("watch", copy.state[LAST_KEY].mod_revision, b"", copy.state.values())
 

@@ -3,8 +3,6 @@
 It checks that they agree, and tells a tenant the very moment at which a lease ends.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -4,8 +4,6 @@ Each actor of the catalogue gets a subclass that translates between its own mess
 those of the lab. A mutant is a subclass of such an actor, so it is adapted in the same way.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A way to spare a test the walks of a stage that are known to find nothing."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.workbench.sim.walk_schedulers import take_walk

@@ -1,7 +1,5 @@
 """Solutions that avoid the task of their lab, and work as long as nothing goes wrong."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

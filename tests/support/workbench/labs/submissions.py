@@ -4,8 +4,6 @@ The modules in `students` were written from the handouts. Each is a design, and 
 subclass of one of its roles. The textbook's design of a lab has the name of that lab.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A lease whose acceptor measures a term with a timer, unlike the catalogue's. Nobody retries."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 

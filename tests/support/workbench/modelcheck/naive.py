@@ -1,7 +1,5 @@
 """A simple search that serves as a reference. It is too slow for other purposes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from typing import Any, NamedTuple

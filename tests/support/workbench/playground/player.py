@@ -1,7 +1,5 @@
 """Plays in the page by clicks alone. The same games run on the local server and on the site."""
 
-from __future__ import annotations
-
 import re
 
 from playwright.sync_api import Locator, Page, expect

@@ -1,7 +1,5 @@
 """Sends a request to the playground's server."""
 
-from __future__ import annotations
-
 from http.client import HTTPConnection
 from urllib.parse import urlsplit
 

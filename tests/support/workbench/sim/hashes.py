@@ -3,8 +3,6 @@
 Seeds take the protocols of the catalogue in turn, each with drawn faults.
 """
 
-from __future__ import annotations
-
 import sys
 from functools import cache
 

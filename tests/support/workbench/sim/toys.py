@@ -1,7 +1,5 @@
 """Small actors whose behaviour in the simulator is known exactly."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

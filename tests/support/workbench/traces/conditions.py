@@ -1,7 +1,5 @@
 """Example runs of every protocol, with all kinds of faults."""
 
-from __future__ import annotations
-
 from quorate.kernel import Header, Trace, World
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate

@@ -1,7 +1,5 @@
 """`eventually` in the checker: endless fair runs, and what fairness requires of them."""
 
-from __future__ import annotations
-
 import itertools
 from typing import Any
 

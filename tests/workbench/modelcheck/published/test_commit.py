@@ -1,7 +1,5 @@
 """Atomic commit, after the specifications of transaction_commit and acp in tlaplus/Examples."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from typing import Self

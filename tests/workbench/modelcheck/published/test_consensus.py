@@ -1,8 +1,6 @@
 """Consensus, voting and Paxos, after Lamport's PaxosHowToWinATuringAward in tlaplus/Examples, and
 Flexible Paxos after fpaxos/fpaxos-tlaplus."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from itertools import product
 

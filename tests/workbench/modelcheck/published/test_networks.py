@@ -5,8 +5,6 @@ a message in a separate step. Here, a loss needs no step, because a message in a
 arrive. If the published count includes such steps, the network is a role of the world.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

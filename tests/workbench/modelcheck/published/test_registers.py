@@ -5,8 +5,6 @@ clients, each of which writes once and then reads once, on a network that neithe
 messages. Histories, and so different states, are defined as in its LinearizabilityTester.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.kernel import (

@@ -1,8 +1,6 @@
 """Termination detection, the alternating bit and the connections of TCP: shared variables and
 queues, after ewd840, SpecifyingSystems/TLC and tcp in tlaplus/Examples."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise, product
 

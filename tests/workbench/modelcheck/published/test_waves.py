@@ -4,8 +4,6 @@ There, a node's inbox is a set from which messages are removed. No message is in
 so it equals a multiset network. A node does not read its inbox before it has begun.
 """
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

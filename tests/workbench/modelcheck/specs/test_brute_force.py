@@ -4,8 +4,6 @@ A generated model is an explicit graph. The brute force applies the definitions:
 of states as the one that a run visits forever, and needs no components.
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Where tables do not pay, the checker does without them, and no result changes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

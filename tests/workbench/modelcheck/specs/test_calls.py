@@ -1,7 +1,5 @@
 """Actions and properties are methods: they can be called, and no result of theirs is lost."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

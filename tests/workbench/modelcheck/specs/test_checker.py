@@ -1,7 +1,5 @@
 """Specifications: the engine against an independent search, and the output for users."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import cached_property
 from pathlib import Path

@@ -9,8 +9,6 @@ asserts distinct states. Every count must be equal, with two exceptions that are
 The verdicts are the published ones too: every property holds, unless `violates` names it.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

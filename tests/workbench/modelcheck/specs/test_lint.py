@@ -1,7 +1,5 @@
 """Specifications that hold for the wrong reason are refused, or cause a warning."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Violations of Raft's rules, inserted into a trace of etcd's raft: each is noticed at once."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Symmetry of specifications: exact counts of orbits, at a cost that follows those counts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

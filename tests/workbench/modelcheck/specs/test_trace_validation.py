@@ -7,8 +7,6 @@ disks did not keep votes. In the third, `-steps 220 -seed 896 -changes 0.12`, on
 leaves, two nodes join, and the first one returns with a snapshot.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterable

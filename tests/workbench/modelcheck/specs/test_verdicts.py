@@ -1,7 +1,5 @@
 """A verdict says what was checked: nothing that the user wrote is ignored, and limits are named."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

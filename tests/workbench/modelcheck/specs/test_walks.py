@@ -1,7 +1,5 @@
 """Random walks and replays judge a run as the checker and a brute force do."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

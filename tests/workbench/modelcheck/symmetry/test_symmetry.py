@@ -1,7 +1,5 @@
 """Symmetry: exact counts of orbits, unchanged verdicts, and refusal of asymmetric worlds."""
 
-from __future__ import annotations
-
 from itertools import permutations, product
 from math import comb, prod
 from typing import Self

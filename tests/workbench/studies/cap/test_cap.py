@@ -1,7 +1,5 @@
 """CAP: how three stores behave during a partition, simulated and on real links."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.cli.workbench.lecture_cap import RUNS, measure

@@ -1,7 +1,5 @@
 """The processes of a world run as processes of this machine."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Failure detectors measured and classified, on inputs with known answers."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.cli.workbench.bench_detectors import measure

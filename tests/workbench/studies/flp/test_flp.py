@@ -1,7 +1,5 @@
 """Fischer, Lynch and Paterson: what each protocol gives up, and a run that shows it."""
 
-from __future__ import annotations
-
 import itertools
 
 import msgspec

@@ -1,7 +1,5 @@
 """The adversary of Fischer, Lynch and Paterson: no decision, although every message arrives."""
 
-from __future__ import annotations
-
 import pytest
 
 from quorate.errors import UsageError

@@ -1,7 +1,5 @@
 """Every claim of the lecture holds."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

@@ -1,7 +1,5 @@
 """Scenarios: acts happen as specified, and each built-in scenario shows what it claims."""
 
-from __future__ import annotations
-
 import operator
 from pathlib import Path
 from typing import Any
@@ -332,4 +330,4 @@ def test_a_chain_of_runs_connects_all_letters_delivered_to_none(rounds: int) -> 
         assert histories(step.more)[blind] == histories(step.less)[blind]
         assert histories(step.more)[1 - blind] != histories(step.less)[1 - blind]
         letters = [[arrives for each in run for arrives in each] for run in (step.more, step.less)]
-        assert sum(map(operator.ne, *letters)) == 1
+        assert sum(map(operator.ne, *letters, strict=False)) == 1

@@ -1,7 +1,5 @@
 """Three nodes cannot agree if one may lie: counts of all short protocols, and a run against any."""
 
-from __future__ import annotations
-
 import re
 from itertools import product
 from pathlib import Path

@@ -33,8 +33,6 @@ committed. A replica discards its log only up to a checkpoint that a quorum has,
 a decision or a view that it cannot verify only if f + 1 replicas report the same one.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from quorate.kernel import Clocks, Message, NodeId, Property, Signed, World

@@ -6,8 +6,6 @@ message, or pad a message that they pass on until theirs exceed a frame. No limi
 what a correct replica sends, or a view change could be rejected each time that it is repeated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

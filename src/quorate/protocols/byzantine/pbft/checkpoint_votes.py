@@ -6,8 +6,6 @@ have announced it, because at least one of those replicas is correct.
 Source: Castro and Liskov, TOCS 20(4) 2002, sections 4.3 and 4.6.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

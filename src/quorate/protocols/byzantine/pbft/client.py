@@ -5,8 +5,6 @@ operations: Berger, Reiser and Bessani, Making Reads in BFT State Machine Replic
 Linearizable, and Live, SRDS 2021.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Actor, Context, Map, NodeId
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.replication import Accepted, Requested

@@ -20,8 +20,6 @@ the time at which the pre-prepare arrived. That check is sufficient for leases. 
 that is slower than assumed causes a view change, but does not stop the replicas.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.protocols.byzantine.pbft.state import Stamp

@@ -13,8 +13,6 @@ Source: Amir et al., Prime: Byzantine Replication under Attack, TDSC 8(4) 2011, 
 the bound for the primary from the delays between all replicas.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Self
 

@@ -12,8 +12,6 @@ Differences: votes have no signatures here, so f + 1 equal reports take the plac
 replica asks when it has stalled, and for several decisions at once.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

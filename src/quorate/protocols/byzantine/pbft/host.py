@@ -4,8 +4,6 @@ The host does one thing at a time: it executes a batch, or restores a checkpoint
 request a restore at any time, and then ignores the response to its previous request.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

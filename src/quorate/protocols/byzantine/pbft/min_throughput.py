@@ -11,8 +11,6 @@ Source: Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzanti
 2009, section 4.2.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

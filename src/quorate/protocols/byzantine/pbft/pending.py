@@ -5,8 +5,6 @@ time. Two rules therefore force a primary to advance that time: no tick may wait
 batch may have a stamp that is older than its requests (see `clock`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import Self
 

@@ -10,8 +10,6 @@ Difference: a reply has a *version* of the state beside its result, such as a st
 Replicas agree on a result more often than on a version, which unrelated writes change.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

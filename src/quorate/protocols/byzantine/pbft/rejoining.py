@@ -7,8 +7,6 @@ beyond their *claims*. By then, nothing that its former disk has sent can count 
 No paper has these rules. docs/explanation/pbft-safety.md argues that they are safe.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from quorate.kernel import NodeId

@@ -6,8 +6,6 @@ that asked for it, and a peer that has reached the limit gets no response until 
 The last response of a period may exceed the limit, so that no message is too large to be sent.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Map, NodeId
 from quorate.protocols.byzantine.pbft.state import Batch, Snapshot
 

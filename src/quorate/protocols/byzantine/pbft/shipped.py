@@ -4,8 +4,6 @@ The service and the worlds `shipped` and `shipped_small` all build their replica
 simulated and checked cannot drift apart from what is deployed.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Map, NodeId
 from quorate.protocols.byzantine.pbft.clock import Clock
 from quorate.protocols.byzantine.pbft.messages import Group, ViewStart, quorums

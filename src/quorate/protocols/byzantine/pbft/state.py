@@ -1,7 +1,5 @@
 """The state of a replicated service: operations, their results, and digests."""
 
-from __future__ import annotations
-
 import functools
 import hashlib
 

@@ -7,8 +7,6 @@ the replica's rules. The digest of its state is the counter itself, so it needs 
 of its own. It never replaces a key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 from quorate.kernel import Context, GlobalState, NodeId, Output, always

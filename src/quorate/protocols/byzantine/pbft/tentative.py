@@ -7,8 +7,6 @@ works only for the built-in counter, whose state is a value; the Quorate service
 Source: Castro and Liskov, TOCS 20(4) 2002, section 5.1.2.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Context
 from quorate.properties.replication import Performed, Tried
 from quorate.protocols.byzantine.pbft.messages import Reply

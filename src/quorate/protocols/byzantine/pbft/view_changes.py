@@ -7,8 +7,6 @@ signature. The content of the new view is decided in `new_view`.
 Source: Castro and Liskov, TOCS 20(4) 2002, sections 4.5 and 4.5.1.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

@@ -14,8 +14,6 @@ messages are only in memory: after a restart of all nodes, the group waits for e
 begins with an empty history. A new member gets only the latest `keep` messages.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId, Property, World
 from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (

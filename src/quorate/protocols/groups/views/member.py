@@ -8,14 +8,11 @@ Source: Birman and Joseph, SOSP 1987, section 4; Ricciardi and Birman, PODC 1991
 Schiper and Stephenson, TOCS 9(3) 1991, section 7; Lamport, Paxos Made Simple 2001, section 2.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from functools import reduce
-from typing import Generic
 
 from quorate.errors import StateLost
-from quorate.kernel import Actor, Ballot, Context, Map, NodeId, Stable, Timer
+from quorate.kernel import Actor, Ballot, Context, Map, Message, NodeId, Stable, Timer
 from quorate.kernel.parameters import require_member
 from quorate.properties.progress import Blocked
 from quorate.properties.views import Installed, View
@@ -29,11 +26,9 @@ from quorate.protocols.groups.views.messages import (
     Held,
     Install,
     Join,
-    P,
     Pledge,
     Propose,
     Report,
-    S,
     Settled,
     Stateless,
     Vote,
@@ -49,8 +44,11 @@ RESEND_MAX = 512
 """The most multicasts that are resent in response to one heartbeat."""
 
 
-class Member(Actor, Generic[P, S]):
+class Member[P: Message, S: Message](Actor):
     """A member of a group, or a node that wants to join it. Multicast protocols subclass this.
+
+    `P` is the payload of a multicast: a message type of the protocol on top, or a union of several.
+    `S` is the state of that protocol, which is transferred to new members.
 
     A subclass that overrides `on_start`, `on_timer` or `enter` has to call the inherited method.
     """

@@ -1,9 +1,6 @@
 """The messages of view-synchronous multicast, and the configuration of a group."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import Generic, TypeVar
 
 import msgspec
 
@@ -11,11 +8,6 @@ from quorate.errors import UsageError
 from quorate.kernel import Ballot, Message, NodeId, Weighted
 from quorate.kernel.parameters import require_at_least
 from quorate.properties.views import View
-
-P = TypeVar("P", bound=Message)
-"""The payload of a multicast: a message type of the protocol on top, or a union of several."""
-S = TypeVar("S", bound=Message)
-"""The state of the protocol on top, transferred to new members."""
 
 TIMEOUT_MS = 5_000
 """The default timeout of a group. A real process can pause for a second without having failed."""
@@ -129,7 +121,7 @@ class Group(msgspec.Struct, frozen=True):
         return self.next(last, self.nodes[0], everyone)
 
 
-class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
+class Held[P: Message](msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """The multicasts that a member has received from one sender in the current view.
 
     The first `base` of them are stable, and have been dropped. `messages` has the later ones.
@@ -162,7 +154,7 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
         return Held(self.base, (*self.messages, *other.without(self.count).messages))
 
 
-class Change(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
+class Change[P: Message](msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """The end of a view: the remaining multicasts of each member, in the order of the members, and
     the next view."""
 
@@ -170,14 +162,14 @@ class Change(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False)
     view: View
 
 
-class Vote(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
+class Vote[P: Message](msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """A proposed view change that a member has accepted, and the ballot of that proposal."""
 
     ballot: Ballot
     change: Change[P]
 
 
-class Pledge(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
+class Pledge[P: Message](msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """A node's promised ballot and its vote in the latest view change that it took part in."""
 
     view: int = 0
@@ -185,7 +177,7 @@ class Pledge(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False)
     vote: Vote[P] | None = None
 
 
-class Data(Message, Generic[P], frozen=True):
+class Data[P: Message](Message, frozen=True):
     """Member → members: a multicast, with its number in this view."""
 
     view: int
@@ -222,7 +214,7 @@ class Wedge(Message, frozen=True):
     ballot: Ballot
 
 
-class Report(Message, Generic[P], frozen=True):
+class Report[P: Message](Message, frozen=True):
     """Member → leader: the member has stopped, and reports its multicasts and vote (phase 1b)."""
 
     view: int
@@ -233,7 +225,7 @@ class Report(Message, Generic[P], frozen=True):
     leaves: bool
 
 
-class Propose(Message, Generic[P], frozen=True):
+class Propose[P: Message](Message, frozen=True):
     """Leader → members: the last multicasts of the view, and the next view (phase 2a)."""
 
     view: int
@@ -248,7 +240,7 @@ class Agree(Message, frozen=True):
     ballot: Ballot
 
 
-class Install(Message, Generic[P], frozen=True):
+class Install[P: Message](Message, frozen=True):
     """Leader → members: the change is chosen."""
 
     view: int
@@ -270,7 +262,7 @@ class Stateless(Message, frozen=True):
     after: int
 
 
-class Welcome(Message, Generic[S], frozen=True):
+class Welcome[S: Message](Message, frozen=True):
     """Member → node: admits it to the view, with the state at the start of that view."""
 
     view: View

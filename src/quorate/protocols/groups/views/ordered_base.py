@@ -1,7 +1,5 @@
 """The common base of the ordered multicasts: members that send messages and record deliveries."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from quorate.kernel import Context, Message, NodeId, Property, Timer, Weighted, World, WorldMaker
@@ -18,7 +16,7 @@ from quorate.properties.delivery import (
 )
 from quorate.properties.views import View, succeeded
 from quorate.protocols.groups.views.member import Member
-from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS, Group, P
+from quorate.protocols.groups.views.messages import MODEL_TIMEOUT_MS, Group
 
 SAY_MS = (0, 2_000)
 OUTBOX_MAX = 10_000
@@ -44,7 +42,7 @@ class Log(Message, frozen=True):
     omitted: int = 0
 
 
-class Speaker(Member[P, Log]):
+class Speaker[P: Message](Member[P, Log]):
     """A member that multicasts application messages. The ordered multicasts subclass this.
 
     Each subclass defines how a message is sent and when it is delivered.

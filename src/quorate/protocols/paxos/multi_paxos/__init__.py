@@ -19,8 +19,6 @@ reports for each slot, so a chosen value never changes. Slots are decided in ord
 only after a quorum has confirmed the leader, at a slot that covers the writes of earlier leaders.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import (
     Actor,
     Context,

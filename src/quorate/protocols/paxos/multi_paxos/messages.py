@@ -1,7 +1,5 @@
 """The messages, stored values and outputs of Multi-Paxos."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Ballot, Message, NodeId, Output

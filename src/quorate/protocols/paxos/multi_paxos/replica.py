@@ -3,8 +3,6 @@
 The examples in the comments use three replicas, n1 to n3.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

@@ -5,8 +5,6 @@ that it runs on, and after each restart others must confirm that the disk is as 
 A disk that is new, was emptied, or is a copy joins as a learner.
 """
 
-from __future__ import annotations
-
 import enum
 from typing import Self
 

@@ -1,7 +1,5 @@
 """The replica of the finite worlds: the served replica, with limited timers and a given past."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Self
 

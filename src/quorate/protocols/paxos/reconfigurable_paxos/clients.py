@@ -1,7 +1,5 @@
 """The clients with which worlds test the reads of Reconfigurable Multi-Paxos."""
 
-from __future__ import annotations
-
 import enum
 
 from quorate.kernel import Ballot, Context, Majority, Message, NodeId

@@ -11,8 +11,6 @@ So each voter of the new store has exactly one disk. Those disks have decided th
 have promised a ballot that none of their votes exceeds. Paxos can continue from such a state.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

@@ -4,8 +4,6 @@ Each run of a node from its disk is an *incarnation*, with a unique name. A disk
 first incarnation. The *storage* is the host's name for the files, which differs for each copy.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

@@ -7,8 +7,6 @@ step. Such a silence restarts the step's timer. So on a host that stalls once a 
 stays long, although the leader is no longer late by that timeout.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

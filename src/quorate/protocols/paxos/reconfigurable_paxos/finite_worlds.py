@@ -8,8 +8,6 @@ Unless a world says otherwise, the voters are n1 to n3, and n1 leads with an emp
 world, the setting `reads` selects how the client reads.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -9,8 +9,6 @@ Even that does not prove a first start, because all volumes may be missing. So a
 for its operator's request. It keeps no permission for later, when they might be.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 import msgspec

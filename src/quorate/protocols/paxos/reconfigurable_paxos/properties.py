@@ -1,7 +1,5 @@
 """The properties of reads and of membership changes, beyond those of any replicated log."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Hashable
 

@@ -1,7 +1,5 @@
 """Builds the replicas, the clients and the bounds of the finite worlds."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -16,8 +16,6 @@ primary is unreachable, and a replica that has lost its disk needs a new name: u
 stops with `StateLost` when it notices. A restarted session is a new session.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import msgspec

@@ -9,8 +9,6 @@ replica accepted earlier. This is the prefix property. Because of it, a version 
 number of committed writes are enough to describe what a replica holds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Self
 

@@ -1,7 +1,5 @@
 """A replica of Bayou: serves sessions, and exchanges writes with the other replicas."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.errors import StateLost

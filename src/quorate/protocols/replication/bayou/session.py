@@ -10,8 +10,6 @@ session's guarantees require:
 - monotonic writes: a write needs the writes made
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Context, Message, NodeId

@@ -1,7 +1,5 @@
 """The fence for HTTP servers, as ASGI middleware."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -1,7 +1,5 @@
 """Fencing tokens: the checks that all fences share, and the header that carries a token."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from typing import NamedTuple, Protocol

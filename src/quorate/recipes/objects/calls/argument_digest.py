@@ -5,8 +5,6 @@ rejected. So equal values have the same digest, whatever their order in a set or
 that equals its default counts as absent, so that a release can add parameters and fields.
 """
 
-from __future__ import annotations
-
 import enum
 import hashlib
 import inspect
@@ -51,7 +49,7 @@ def digest_of_bound(bound: inspect.BoundArguments, *, only_data: bool) -> int:
     )
     try:
         text = _fields(fields, only_data)
-    except (InvalidType, RecursionError):  # a value has a cycle
+    except InvalidType, RecursionError:  # a value has a cycle
         return UNKNOWN
     digest = hashlib.blake2b(text.encode(), digest_size=DIGEST_BYTES).digest()
     return int.from_bytes(digest) + 1
@@ -117,7 +115,7 @@ def _is_data(value: object) -> bool:
 def _number(value: Any) -> str:
     try:
         numerator, denominator = value.as_integer_ratio()
-    except (AttributeError, OverflowError, ValueError):  # infinity, NaN, or a class of numpy
+    except AttributeError, OverflowError, ValueError:  # infinity, NaN, or a class of numpy
         return str(value)
     return hex(numerator) if denominator == 1 else f"{numerator:#x}/{denominator:#x}"
 

@@ -4,8 +4,6 @@ A test of a condition records what it reads, as a command does. The result of th
 change only if a transaction changes some of that data.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Callable, Iterator

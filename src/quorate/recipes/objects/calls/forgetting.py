@@ -7,8 +7,6 @@ The time for which keys are kept follows from the store's usage alone. All proce
 on it without talking to each other, and the oldest keys of all objects go first.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Iterator

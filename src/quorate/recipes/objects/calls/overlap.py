@@ -1,7 +1,5 @@
 """Ends a read function that would otherwise see the states before and after a commit."""
 
-from __future__ import annotations
-
 import sys
 import threading
 

@@ -3,8 +3,6 @@
 See docs/design/objects-and-jobs.md#an-object-stores-its-schema.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Removes Quorate's frames from the traceback of an error in a command or a read function."""
 
-from __future__ import annotations
-
 
 def shorten_traceback(error: BaseException) -> None:
     """Let a traceback begin in the user's function. Errors from elsewhere keep all their frames."""

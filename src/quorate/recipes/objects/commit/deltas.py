@@ -3,8 +3,6 @@
 Appending to a long list, or changing one element, then logs only a few bytes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from quorate.errors import BadMessage

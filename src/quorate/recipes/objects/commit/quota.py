@@ -1,7 +1,5 @@
 """Rejects a change that can never fit into the store, before its first part is sent."""
 
-from __future__ import annotations
-
 import math
 
 from quorate._util.sizes import format_size

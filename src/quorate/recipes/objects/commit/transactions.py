@@ -9,8 +9,6 @@ Each transaction has a *version*, which becomes the version of the object and of
 writes. Versions are random numbers, so they can be compared only for equality.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from typing import Annotated

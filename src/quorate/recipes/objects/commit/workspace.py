@@ -1,7 +1,5 @@
 """The reads and the uncommitted changes of a batch of calls."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from itertools import compress
 from operator import ne
@@ -254,7 +252,7 @@ class Workspace:
 
 
 def _table_size(table: Table) -> int:
-    return sum(map(item_size, table, table.values()))
+    return sum(map(item_size, table, table.values(), strict=False))
 
 
 def _keys_size(patch: _Patch) -> int:
@@ -281,7 +279,10 @@ def _patch_between(old: Table, new: Table) -> _Patch:
     """Return the changes of items that turn one table into another, including its order."""
     old_keys, new_keys = list(old), list(new)
     if new_keys[: len(old_keys)] == old_keys:  # the usual case needs no loop in Python
-        changed = [*compress(new_keys, map(ne, old.values(), new.values())), *new_keys[len(old) :]]
+        changed = [
+            *compress(new_keys, map(ne, old.values(), new.values(), strict=False)),
+            *new_keys[len(old) :],
+        ]
         return _Patch({}, {key: new[key] for key in changed})
     # A key can be added only at the end. So the longest beginning of the new order that occurs in
     # the old order stays in place, and all other keys are deleted and added again.

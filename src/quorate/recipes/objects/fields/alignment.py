@@ -1,14 +1,10 @@
 """Matches the entries of an old sequence with a new sequence in which few of them have moved."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from itertools import compress, count
 from operator import ne
-from typing import Any, Generic, NamedTuple, TypeVar
-
-T = TypeVar("T")
+from typing import Any, NamedTuple
 
 Columns = Sequence[list[Any]]
 """Lists of one length, whose values at an index together identify the entry at that index."""
@@ -17,7 +13,7 @@ CHUNK_LENGTH = 128
 """How many entries are compared at once. Comparing lists is far faster than comparing entries."""
 
 
-class Alignment(NamedTuple, Generic[T]):
+class Alignment[T](NamedTuple):
     """Where the entries of an old sequence are in a new one.
 
     Attributes:
@@ -31,14 +27,14 @@ class Alignment(NamedTuple, Generic[T]):
     dropped: list[T]
 
 
-def align(entries: list[T], old: Columns, new: Columns) -> Alignment[T]:
+def align[T](entries: list[T], old: Columns, new: Columns) -> Alignment[T]:
     """Find the entries of an old sequence in a new one.
 
     Row `i` of `old` identifies `entries[i]`. An entry is placed at an index where `new` has an
     equal row, and no entry is placed twice.
     """
     old_length, new_length = len(entries), len(new[0])
-    displaced = sorted(set().union(*map(_differences, old, new)))
+    displaced = sorted(set().union(*map(_differences, old, new, strict=False)))
 
     # An entry that has lost its place is spare, and can be used wherever an equal row is now.
     spare = defaultdict[tuple[Any, ...], list[T]](list)
@@ -63,7 +59,7 @@ def _differences(old: list[Any], new: list[Any]) -> list[int]:
     for start in range(0, min(len(old), len(new)), CHUNK_LENGTH):
         chunk = slice(start, start + CHUNK_LENGTH)
         if old[chunk] != new[chunk]:
-            indexes += compress(count(start), map(ne, old[chunk], new[chunk]))
+            indexes += compress(count(start), map(ne, old[chunk], new[chunk], strict=False))
     return indexes
 
 

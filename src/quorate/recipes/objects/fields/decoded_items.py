@@ -1,7 +1,5 @@
 """A decoded value together with its JSON, and the decoder that creates such items."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -6,8 +6,6 @@ evicted, and is decoded again when it is needed. That is also how a failed call 
 See docs/design/objects-and-jobs.md#decoded-items-are-kept.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """The value of a `MutableMapping` field while a command or a read function runs."""
 
-from __future__ import annotations
-
 from collections.abc import (
     ItemsView,
     Iterable,

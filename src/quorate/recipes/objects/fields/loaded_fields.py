@@ -3,8 +3,6 @@
 `mapping_field` has the kind for a `MutableMapping`.
 """
 
-from __future__ import annotations
-
 import abc
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
@@ -316,4 +314,4 @@ class DictField(_CachedField):
 
 
 def _are_identical(one: list[Any], other: list[Any]) -> bool:
-    return len(one) == len(other) and not any(map(is_not, one, other))
+    return len(one) == len(other) and not any(map(is_not, one, other, strict=False))

@@ -6,8 +6,6 @@ that was changed unnoticed is still checked by the next read that looks it up, a
 command. A command never gets a view, because a change that bypassed the view would be lost.
 """
 
-from __future__ import annotations
-
 import functools
 from collections import OrderedDict, defaultdict
 from collections.abc import Callable
@@ -86,8 +84,8 @@ class ReadView:
         mapping, original = self.mapping, self._original
         return (
             len(mapping) != len(original)
-            or any(map(is_not, mapping, original))
-            or any(map(is_not, mapping.values(), original.values()))
+            or any(map(is_not, mapping, original, strict=False))
+            or any(map(is_not, mapping.values(), original.values(), strict=False))
             or getattr(mapping, "default_factory", None)
             is not getattr(original, "default_factory", None)
         )

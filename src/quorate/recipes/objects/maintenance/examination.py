@@ -4,18 +4,14 @@ Whoever may write an object can store any log and any schema. A megabyte of eith
 interpret, and the operator would then learn nothing about the other objects.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from quorate._util.cpu_limit import CpuLimitExceeded, call_with_cpu_limit
 from quorate._util.threads import THREADS
 from quorate.errors import QuorateError
 from quorate.store.api.items import Item
-
-T = TypeVar("T")
 
 
 class CpuBudget(NamedTuple):
@@ -33,7 +29,7 @@ class ExaminationAborted(Exception):
     """An object could not be examined, which does not prove that it is damaged."""
 
 
-async def examine(work: Callable[[], T], items: Sequence[Item], budget: CpuBudget | None) -> T:
+async def examine[T](work: Callable[[], T], items: Sequence[Item], budget: CpuBudget | None) -> T:
     """Interpret the items of an object in a thread, so that the event loop keeps running.
 
     With a budget, this raises only QuorateError and ExaminationAborted.
@@ -46,7 +42,7 @@ async def examine(work: Callable[[], T], items: Sequence[Item], budget: CpuBudge
     return await loop.run_in_executor(THREADS, _call_within, work, limit_s)
 
 
-def _call_within(work: Callable[[], T], limit_s: float) -> T:
+def _call_within[T](work: Callable[[], T], limit_s: float) -> T:
     try:
         return call_with_cpu_limit(work, limit_s)
     except QuorateError:

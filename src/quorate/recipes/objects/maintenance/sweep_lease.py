@@ -4,8 +4,6 @@ The process holds a lease whose id is derived from those two names. Unlike a loc
 permission. The lease only saves work: it is safe for two processes to compact the same object.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 

@@ -19,8 +19,6 @@ A directory is one of Bayou's sessions:
 Source: Terry et al., "Managing Update Conflicts in Bayou", SOSP 1995.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools
@@ -230,7 +228,7 @@ class TentativeLog:
             args, kwargs = command.decode_arguments(arguments)
             result = self._runner.call_for_json(workspace, command, args, kwargs)
             return outcomes.outcome_of_result(command.result_codec, result)
-        except (MemoryError, IncompatibleVersion):
+        except MemoryError, IncompatibleVersion:
             # These errors are about this process, and not about the call. Suppose that a server
             # has stored a new member of an enum. If the error were the final result, an old laptop
             # would discard all of its offline work, which it can commit after an upgrade.

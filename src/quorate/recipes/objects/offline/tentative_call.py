@@ -1,18 +1,14 @@
 """What a program learns about a tentative call."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from quorate.errors import InvalidType
 
-R = TypeVar("R")
-
 
 @dataclass(frozen=True)
-class TentativeCall(Generic[R]):
+class TentativeCall[R]:
     """A call that was made without waiting for the store.
 
     This object is not updated if the call commits later. Testing its truth raises `InvalidType`.

@@ -1,20 +1,16 @@
 """The decorator that marks the commands of a replicated class."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate.errors import InvalidType
-
-Method = TypeVar("Method", bound=Callable[..., Any])
 
 MARK = "__quorate_command__"
 """The attribute that makes a function a command."""
 
 
-def command(method: Method, /) -> Method:
+def command[Method: Callable[..., Any]](method: Method, /) -> Method:
     """Mark a method as a command, which may change a replicated object.
 
     Only marked methods can be passed to the object's `call`.

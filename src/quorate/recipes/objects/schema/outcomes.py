@@ -1,7 +1,5 @@
 """The results of tentative calls, in a form that outlives the process that has made them."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 from collections.abc import Callable

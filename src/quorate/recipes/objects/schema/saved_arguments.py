@@ -4,8 +4,6 @@ The arguments are one JSON object. Most of them are *plain*: they can be restore
 alone, like a string or a list of numbers. Any other argument is saved with its schema.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from typing import Any

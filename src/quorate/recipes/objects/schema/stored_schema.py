@@ -1,7 +1,5 @@
 """The field in which an object stores its schema and the names of its migrations."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS

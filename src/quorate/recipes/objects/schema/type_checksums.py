@@ -6,8 +6,6 @@ and can gain or lose fields, but in the latter case the types of its fields are 
 A result that consists of JSON's own types has no checksums.
 """
 
-from __future__ import annotations
-
 import enum
 import zlib
 from collections import defaultdict, deque

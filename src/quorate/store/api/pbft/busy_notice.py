@@ -1,7 +1,5 @@
 """The notice by which a replica of a PBFT cluster tells a client about its load."""
 
-from __future__ import annotations
-
 from quorate.kernel import Message
 
 

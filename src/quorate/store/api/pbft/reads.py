@@ -4,8 +4,6 @@ Under load, replicas are at different revisions, but still agree on most of what
 each removes its revision from its response, and the client inserts one that it has verified.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

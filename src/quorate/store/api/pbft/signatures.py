@@ -3,8 +3,6 @@
 `cryptography` is imported only when it is needed: a client of a Paxos cluster runs without it.
 """
 
-from __future__ import annotations
-
 import enum
 from typing import TYPE_CHECKING
 
@@ -47,7 +45,7 @@ def is_signed(public: str, signature: bytes, purpose: Purpose, *statement: objec
     try:
         key = Ed25519PublicKey.from_public_bytes(bytes.fromhex(public))
         key.verify(signature, _encode(purpose, statement))
-    except (InvalidSignature, ValueError):
+    except InvalidSignature, ValueError:
         return False
     return True
 

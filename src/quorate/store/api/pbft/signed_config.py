@@ -5,8 +5,6 @@ private key, so a client that knows the public key can take the configuration fr
 a faulty one. Each change raises the *epoch*, and the highest epoch is the valid one.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The messages by which replicas and backups fetch the state of a PBFT cluster, piece by piece."""
 
-from __future__ import annotations
-
 from quorate.kernel import Message
 
 PATHS_MAX = 512

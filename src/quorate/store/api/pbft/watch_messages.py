@@ -5,8 +5,6 @@ Paxos cluster would send: Changes, Progress and ErrorResponse. Links may lose me
 directions are numbered. After a gap, the client abandons the feed and opens another.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Message
 from quorate.store.api.messages import Pace, Unwatch, Watch
 

@@ -1,7 +1,5 @@
 """Decides when the next round of batched requests starts, and detects rounds that have stalled."""
 
-from __future__ import annotations
-
 from quorate._util.histogram import Histogram
 
 DELAY_S_MIN = 0.001

@@ -1,7 +1,5 @@
 """Shortens a follower's election timeout when its connection to the leader has closed."""
 
-from __future__ import annotations
-
 import asyncio
 
 from quorate.kernel import NodeId

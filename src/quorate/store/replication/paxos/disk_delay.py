@@ -7,8 +7,6 @@ a second, no lease would be renewed for half a minute. Replicas with fast disks 
 timeouts, so they still replace a slow leader.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Lets a leader raise the store's format only if all members can apply the new one."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable, Collection

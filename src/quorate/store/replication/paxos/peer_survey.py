@@ -5,8 +5,6 @@ replica knows those of all others. The pings do not wait for the log, and so a r
 hangs can still say so.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import random

@@ -15,8 +15,6 @@ Source: Ongaro, Consensus (thesis) 2014, section 6.4.
 See docs/design/clients-and-failover.md#a-busy-client-confirms-its-own-reads.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

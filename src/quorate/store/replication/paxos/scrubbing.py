@@ -4,8 +4,6 @@ Otherwise corruption would be noticed only at the next start. After a power fail
 need their files at once, and none of them has the store in memory any more.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import logging

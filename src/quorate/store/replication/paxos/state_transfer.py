@@ -1,7 +1,5 @@
 """Copies a snapshot to a replica that needs entries which the others have already truncated."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -6,10 +6,7 @@ and on the hash of root's token that is recorded in the operation's batch. Every
 reaches the same result, even when it replays its log under other settings.
 """
 
-from __future__ import annotations
-
 import functools
-from typing import TypeVar
 
 from quorate.kernel import NodeId
 from quorate.store.api import messages
@@ -21,8 +18,6 @@ from quorate.store.state.users import Caller
 
 CACHED_TICKETS_MAX = 4096
 """The number of verified tickets that are cached. The cache never changes a result."""
-
-RequestT = TypeVar("RequestT", bound=messages.Request)
 
 
 class AccessControl:
@@ -79,7 +74,7 @@ class AccessControl:
             return True
         return False
 
-    def authorize(
+    def authorize[RequestT: messages.Request](
         self, client: NodeId, request: RequestT, now_s: float
     ) -> tuple[RequestT, Caller | None]:
         """Check the permissions for a validated request.

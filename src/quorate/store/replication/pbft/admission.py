@@ -6,8 +6,6 @@ cause an operation that exceeds them to be ordered. The executor checks the numb
 again, because each request adds a response to the result.
 """
 
-from __future__ import annotations
-
 from quorate._util.msgpack_scan import CONTAINER_S, array_header, scan
 from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId

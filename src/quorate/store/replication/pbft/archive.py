@@ -10,8 +10,6 @@ merely yield other trees. If the checkpoint that the protocol asks for is not am
 loaded, the replica fetches the difference from its peers.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

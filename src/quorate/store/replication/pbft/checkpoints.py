@@ -5,8 +5,6 @@ durable before the protocol learns that digest. The protocol's log holds the bat
 checkpoint.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Collects the members' claims, from which an empty or copied disk learns when it may vote."""
 
-from __future__ import annotations
-
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Group
 from quorate.protocols.byzantine.pbft.rejoining import deciding_claimant, voting_checkpoint

@@ -8,8 +8,6 @@ missing response counts as a very slow response. This spreads the load, and a so
 purpose cannot take up more of the fetcher's time than any other source.
 """
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import time

@@ -11,8 +11,6 @@ The *piece* of a node is its encoding, which is sent in a state transfer. The no
 SHA-256 of its piece, and the piece of a branch contains the digests of its children.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256

@@ -4,8 +4,6 @@ Such a client signs without a scope, so its requests can be neither verified nor
 replica responds by itself with the same errors, which the client accepts once a quorum agrees.
 """
 
-from __future__ import annotations
-
 from quorate.kernel import Message
 from quorate.protocols.byzantine.pbft.messages import Read, ReadReply, Reply, Request
 from quorate.store.api.errors import IncompatibleVersion

@@ -5,8 +5,6 @@ responses can match although the revisions differ; see `without_revision`. In an
 as an error, the replica declines, and the client has the read ordered instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import msgspec

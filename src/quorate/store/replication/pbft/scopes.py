@@ -8,8 +8,6 @@ a *scope*. Otherwise a faulty replica could show production a rehearsal's reques
     a store that was formed from copies        the id of that store
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from quorate.kernel import NodeId

@@ -7,8 +7,6 @@ has a budget of bytes, which suffices to copy the store twice and to follow its 
 the budget refills only slowly, so a faulty replica cannot have the store sent again and again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Collection

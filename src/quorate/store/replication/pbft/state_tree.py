@@ -3,8 +3,6 @@
 A tree holds exactly what a snapshot holds, so either can be made from the other.
 """
 
-from __future__ import annotations
-
 import enum
 import struct
 from collections.abc import Iterable, Iterator, Mapping

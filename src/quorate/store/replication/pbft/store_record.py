@@ -1,7 +1,5 @@
 """The file that says to which store the data directory of a PBFT replica belongs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

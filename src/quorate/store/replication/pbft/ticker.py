@@ -6,8 +6,6 @@ faulty primary cannot keep a dead holder's lock alive by ordering nothing. While
 nothing is sent or written.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -4,8 +4,6 @@ Every replica sends each client a *feed* of its own. The client delivers a chang
 agree on it, so nothing here needs to be ordered. `api.pbft.watch_messages` describes the messages.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Iterable

@@ -7,8 +7,6 @@ would get 1 s, then 2 s, and then too little of a timeout of 5 s, however often 
 Source: Dean and Barroso, The Tail at Scale, CACM 2013 (hedged requests).
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Coroutine

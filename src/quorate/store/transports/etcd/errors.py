@@ -1,7 +1,5 @@
 """Classifies etcd's errors: whether to retry a call, and which exception to raise."""
 
-from __future__ import annotations
-
 from quorate.store.api.errors import (
     Code,
     InvalidArgument,

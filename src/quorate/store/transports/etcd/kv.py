@@ -1,7 +1,5 @@
 """Reads and transactions on etcd."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Leases on etcd. The client chooses their ids, which makes each of these calls idempotent."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

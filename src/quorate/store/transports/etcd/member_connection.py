@@ -1,7 +1,5 @@
 """A connection to one member of etcd, which carries gRPC calls as HTTP/2 streams."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math
@@ -324,7 +322,7 @@ class GrpcConnection(tls.ProgressProtocol):
                 self.downloading_at = self.heard_at
             for event in events:
                 self._on_event(event)
-        except (h2.exceptions.ProtocolError, GrpcError):
+        except h2.exceptions.ProtocolError, GrpcError:
             self.abort("the response is not gRPC")
         self._flush()
 

@@ -1,7 +1,5 @@
 """The status of each member of an etcd cluster."""
 
-from __future__ import annotations
-
 import asyncio
 
 import msgspec

@@ -5,8 +5,6 @@ ordered by the revisions that created its keys. Because the client knows the nam
 retry a request whose response was lost without joining the queue twice.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

@@ -5,8 +5,6 @@ id, but its revisions start again at 1. So the first client stores an id in a ke
 reads that key when it connects.
 """
 
-from __future__ import annotations
-
 import secrets
 import time
 from collections.abc import Callable

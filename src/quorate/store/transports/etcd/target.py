@@ -1,7 +1,5 @@
 """An etcd cluster as a store."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from quorate.store.etcd import require_extra

@@ -1,7 +1,5 @@
 """Translates Quorate's commands into etcd's requests, and etcd's responses into results."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 
@@ -130,7 +128,7 @@ class ResultReader:
     def read(self, txn: messages.Txn, response: schema.TxnResponse) -> WriteResult:
         """Return the result of `txn`, without the operations that the client has appended."""
         branch = txn.success if response.succeeded else txn.failure
-        results = tuple(map(self._step, branch, response.responses))
+        results = tuple(map(self._step, branch, response.responses, strict=False))
         return self._result(response.succeeded, lease=self._granted, results=results)
 
     def _step(

@@ -5,8 +5,6 @@ last key, but etcd keeps it until it expires. So the client that replaces or del
 the lease. It recognizes such a lease by its id, whichever client has granted it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import hashlib

@@ -5,8 +5,6 @@
 Every part except the hosts is optional.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from urllib.parse import parse_qsl, unquote

@@ -5,8 +5,6 @@ that many watches would leave none for the renewal of a lock. The stream is alwa
 reader delays nobody else: `WatchFeeder` cancels that one watch, and resumes it later.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections import deque
@@ -138,7 +136,7 @@ class SharedStream:
             with self._stream:
                 while True:
                     self._dispatch(await self._stream.receive())
-        except (NotSent, StreamReset, TlsError):
+        except NotSent, StreamReset, TlsError:
             pass  # only this stream has ended, so other calls can stay on the connection
         except GrpcError as error:
             self._channel.report(self.connection, error)

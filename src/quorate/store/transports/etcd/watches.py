@@ -1,7 +1,5 @@
 """Watches on etcd: their snapshots, their positions, and how they resume."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import secrets

@@ -1,7 +1,5 @@
 """Administrative requests, which need no session: replica status and membership changes."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -1,7 +1,5 @@
 """Binds a client to one cluster, and notices if that cluster later serves another store."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 

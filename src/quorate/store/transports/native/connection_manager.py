@@ -1,7 +1,5 @@
 """Keeps a client linked to the leader, and looks for another leader while that one is silent."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncGenerator
@@ -65,7 +63,7 @@ class ConnectionManager:
         self._search: asyncio.Task[None] | None = None  # for a successor of `link`
         self._suspected_at = 0.0
         self._successor: Link | None = None  # which that search has found
-        self._finalizer: AsyncGenerator[None, None] | None = None
+        self._finalizer: AsyncGenerator[None] | None = None
         connector.on_announcement = self._on_announcement
         self.task = spawn_detached(self._run())
 
@@ -183,7 +181,7 @@ class ConnectionManager:
 
     # The task.
 
-    async def _stop_with_loop(self) -> AsyncGenerator[None, None]:
+    async def _stop_with_loop(self) -> AsyncGenerator[None]:
         """Stop when the event loop ends.
 
         An event loop closes asynchronous generators only after its tasks have ended. So cancelled

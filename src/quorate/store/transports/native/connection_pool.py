@@ -8,8 +8,6 @@ them. They carry no calls, and nothing at all while they are idle.
 See docs/design/clients-and-failover.md#a-client-connects-before-it-needs-to.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

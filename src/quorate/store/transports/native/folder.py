@@ -1,7 +1,5 @@
 """A local folder, which a background process serves on demand."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

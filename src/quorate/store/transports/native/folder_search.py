@@ -1,7 +1,5 @@
 """Connects to a folder's server, which may have to be started or replaced first."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math

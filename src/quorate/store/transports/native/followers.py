@@ -4,8 +4,6 @@ This module only predicts which followers will confirm a read soonest. A wrong p
 time, but never makes a read stale: `reads` checks the reports of each read.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import deque

@@ -1,7 +1,5 @@
 """Tells a program, once, that its store has lost writes."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable

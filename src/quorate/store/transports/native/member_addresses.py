@@ -1,7 +1,5 @@
 """The addresses at which a client looks for its cluster, as the members change."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """A cluster that tolerates crashes."""
 
-from __future__ import annotations
-
 from quorate.store.transports.native.target import NativeTarget
 
 

@@ -10,8 +10,6 @@ If that fails for any reason, the client sends the query again, for the leader t
 See docs/design/clients-and-failover.md#a-busy-client-confirms-its-own-reads.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import deque

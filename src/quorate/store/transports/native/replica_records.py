@@ -1,7 +1,5 @@
 """What a client knows about each replica of its cluster, and how it explains a failed search."""
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import math

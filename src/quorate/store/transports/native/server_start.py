@@ -1,7 +1,5 @@
 """Lets calls wait for a server that their client is starting, or for its bootstrap."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

@@ -1,7 +1,5 @@
 """What the stores that speak Quorate's native protocol have in common."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Self
 

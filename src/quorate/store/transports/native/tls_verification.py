@@ -4,8 +4,6 @@ With `ca=FINGERPRINT`, the client first fetches the replica's CA certificates in
 trusts only one with that fingerprint, and then makes an ordinary, verified TLS handshake.
 """
 
-from __future__ import annotations
-
 import ssl
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Mutual authentication between a client and the replicas of a PBFT cluster."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
 

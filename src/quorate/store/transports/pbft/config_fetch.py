@@ -1,7 +1,5 @@
 """Fetches the configuration of a PBFT cluster, which the operator has signed, from its replicas."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """A PBFT client for operators, which returns each replica's own result without voting."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets

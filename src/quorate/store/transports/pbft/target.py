@@ -1,7 +1,5 @@
 """A cluster that tolerates Byzantine faults."""
 
-from __future__ import annotations
-
 import math
 import time
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Correct replicas report the same events in the same order, but at different time
 pages. So events are compared one by one, each at its place in that order.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -10,8 +10,6 @@ the address may lead to another server by now. So each new connection asks the s
 a connection is opened only for that question, as a probe, and is kept only if there is room.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import socket

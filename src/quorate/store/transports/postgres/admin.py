@@ -1,7 +1,5 @@
 """What commands do with a store in PostgreSQL. Each function opens a connection of its own."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Sequence

@@ -5,8 +5,6 @@ cannot decode, because its state would diverge if it skipped the entry. So a rel
 kind of entry, command or field only if the store's format includes it; see `api.store_format`.
 """
 
-from __future__ import annotations
-
 import enum
 
 import msgspec

@@ -18,8 +18,6 @@ them has held the lock for as long as the survivor's lease has been valid withou
 All of this assumes that the old primary has stopped before the epoch change is declared.
 """
 
-from __future__ import annotations
-
 import secrets
 
 from quorate.store.api import key_layout, store_ids

@@ -1,7 +1,5 @@
 """Adapts a connection's requests to a server whose commits are slow."""
 
-from __future__ import annotations
-
 import math
 
 from quorate._util import clock

@@ -8,8 +8,6 @@ Releases need no round. They are appended without a flush, which puts them ahead
 request, and are reported as ordered. The next round makes them durable, and has their results.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

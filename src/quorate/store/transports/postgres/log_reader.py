@@ -1,7 +1,5 @@
 """Keeps a copy of the store up to date with the database's log, across connections and epochs."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 from collections.abc import Callable

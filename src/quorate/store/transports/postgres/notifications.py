@@ -7,8 +7,6 @@ narrowest one that covers its range. A waiter watches one key, and only its dele
 Notifications only make a process read the log sooner. Nothing is missed if one is lost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from zlib import crc32
 

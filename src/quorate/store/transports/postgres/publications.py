@@ -5,8 +5,6 @@ replicated. At the first row of a table that it lacks, a subscriber stops applyi
 those of the application's tables, and the publisher keeps its WAL until its disk is full.
 """
 
-from __future__ import annotations
-
 
 def publications_sql(schema: str) -> str:
     """A query for the publications that would include a new table, as one text or NULL.

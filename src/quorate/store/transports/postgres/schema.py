@@ -8,8 +8,6 @@ Every name is qualified. If the `search_path` chose the tables, two roles with d
 have a store each, and would both acquire the same lock.
 """
 
-from __future__ import annotations
-
 import re
 
 TABLES = "quorate_head", "quorate_log", "quorate_snapshot"

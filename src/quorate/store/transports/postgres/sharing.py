@@ -5,8 +5,6 @@ has. If the follower ran on the event loop of one client, a program that blocked
 stop the renewals of all other clients.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

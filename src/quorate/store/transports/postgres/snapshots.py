@@ -4,8 +4,6 @@ Any process may write one, part by part, between its other requests. A snapshot 
 has been published, so a writer that dies leaves nothing but parts that the next one deletes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import secrets

@@ -10,8 +10,6 @@ time beyond it. That protects the store unless the first append after the step c
 that has connected only since the step.
 """
 
-from __future__ import annotations
-
 from quorate._util import clock
 from quorate.store.transports.postgres.table import Head
 

@@ -1,7 +1,5 @@
 """A process's own copy of the store: a state machine, and its position in the database's log."""
 
-from __future__ import annotations
-
 import logging
 from collections import OrderedDict
 

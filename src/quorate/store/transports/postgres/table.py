@@ -4,8 +4,6 @@
 it with a model.
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 from collections.abc import Awaitable, Callable, Collection

@@ -1,7 +1,5 @@
 """A PostgreSQL database as a store."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 

@@ -9,8 +9,6 @@ variables and files. Quorate adds the parameters `store`, `schema`, `failover_gr
 This module parses the URL itself, because libpq quotes a malformed URL, with its password.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from urllib.parse import unquote, urlencode

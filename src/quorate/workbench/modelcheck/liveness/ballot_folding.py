@@ -11,8 +11,6 @@ deliveries, timers and choices. If no run is found, that proves nothing, because
 few messages in flight are searched.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 from itertools import chain

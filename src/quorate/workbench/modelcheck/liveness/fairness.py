@@ -11,8 +11,6 @@ which the property fails. A component does not count if, in all of its states, a
 keeps some role from going on. Without the bound, the run might continue.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -7,8 +7,6 @@ like any other.
 Source: Manna and Pnueli, Temporal Verification of Reactive Systems: Safety, 1995, section 5.5.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from typing import Any
 

@@ -5,8 +5,6 @@ is labelled with the class of its event, or with NOT_FAIR for a crash or a lie, 
 required. An event that only waits for its node to make a choice counts as enabled.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from itertools import pairwise
 from typing import Any

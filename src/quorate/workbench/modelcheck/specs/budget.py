@@ -8,8 +8,6 @@ A table therefore pays off only if many states look the same to its function. Th
 if, for example, the function loops over a set of messages that differs in almost every state.
 """
 
-from __future__ import annotations
-
 LEARNING_COST = 8
 """The fixed cost of learning a result. Each column that was read adds COLUMN_COST."""
 COLUMN_COST = 0.5

@@ -1,7 +1,5 @@
 """Checks a specification: searches its states, and gives a verdict on each property."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Judges the states and steps of a specification while the search finds them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import numpy as np

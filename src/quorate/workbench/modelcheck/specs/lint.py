@@ -1,7 +1,5 @@
 """Finds likely mistakes in a specification that break none of its properties."""
 
-from __future__ import annotations
-
 import ast
 import difflib
 import inspect

@@ -7,8 +7,6 @@ satisfies rules out only the states in which it is enabled; the rest is split in
 Source: Emerson and Lei, Modalities for Model Checking: Branching Time Logic Strikes Back, 1987.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

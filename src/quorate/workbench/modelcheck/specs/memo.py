@@ -7,8 +7,6 @@ Where that does not pay (see budget.py), the function is called for each state, 
 search. The results are the same, so nothing else in the checker depends on the choice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from inspect import isgeneratorfunction

@@ -3,8 +3,6 @@
 Random walks and replays use this. It works on ordinary states, and needs no search.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from itertools import pairwise

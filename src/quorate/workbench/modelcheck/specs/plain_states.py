@@ -1,7 +1,5 @@
 """Converts between rows and ordinary states, for the functions that are called without a table."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any

@@ -3,8 +3,6 @@
 Source: Abadi and Lamport, The Existence of Refinement Mappings, 1991.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Runs the trace of a specification again, and judges it by the specification as it is now."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from quorate.workbench.modelcheck.specs.monitor import Monitor, Rules

@@ -1,7 +1,5 @@
 """Adapts the numpy engine to the states, actions and properties of a specification."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any

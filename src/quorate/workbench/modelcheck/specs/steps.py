@@ -1,7 +1,5 @@
 """The steps of a run of a specification, and their descriptions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

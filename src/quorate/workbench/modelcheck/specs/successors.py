@@ -1,7 +1,5 @@
 """Finds the successors of many states at once, by the actions of a specification."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress

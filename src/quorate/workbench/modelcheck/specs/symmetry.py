@@ -1,7 +1,5 @@
 """Symmetry: one state represents all that differ from it by a permutation of equivalent values."""
 
-from __future__ import annotations
-
 import enum
 import zlib
 from collections.abc import Collection, Hashable, Iterable, Sequence

@@ -1,7 +1,5 @@
 """Writes the trace of a specification as JSON, as text or as a web page, and reads the JSON."""
 
-from __future__ import annotations
-
 import html
 import importlib.resources
 from collections.abc import Sequence

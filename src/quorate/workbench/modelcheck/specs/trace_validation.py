@@ -4,8 +4,6 @@ All states that the system may be in are carried from line to line. If none is l
 something that the specification does not allow.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from enum import Enum
 from typing import Any, NamedTuple

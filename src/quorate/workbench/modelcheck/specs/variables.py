@@ -5,12 +5,10 @@ its own, unless the variable is *kept whole*. A variable is kept whole if it has
 or keys that are equal but distinguishable, such as 1 and True.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate._util.comparison import first_difference
 from quorate.errors import UsageError
@@ -28,7 +26,6 @@ from quorate.workbench.spec import Spec, variables_of
 Row = tuple[int, ...]
 Writes = tuple[tuple[int, int], ...]
 """Columns, each with its new value."""
-S = TypeVar("S", bound=Spec)
 
 ABSENT: Any = type("Absent", (), {"__repr__": lambda self: "(absent)"})()
 """The value of an entry that does not exist."""
@@ -208,7 +205,7 @@ class Variables:
             row.update(self.write(name, key, item) for key, item in entries.items())
         return tuple([row.get(column, 0) for column in range(len(self.columns))])
 
-    def state(self, spec: type[S], row: Row) -> S:
+    def state[S: Spec](self, spec: type[S], row: Row) -> S:
         """Decode a row of numbers into an instance of `spec`."""
         reading = ReadSet(self, row)
         return spec(**{name: untracked(reading.get(name)) for name in self.bases})

@@ -1,7 +1,5 @@
 """Turns the findings of a search of a specification into verdicts, and says what they cover."""
 
-from __future__ import annotations
-
 import traceback
 from collections.abc import Iterator
 from functools import cached_property
@@ -197,7 +195,7 @@ class Judge:
         rows = spec_states.run_through(rows)
         names = ["", *(self._action_between(before, after) for before, after in pairwise(rows))]
         states = [spec_states.variables.state(spec_states.spec, row) for row in rows]
-        return tuple(map(Step, names, states))
+        return tuple(map(Step, names, states, strict=False))
 
     def _action_between(self, before: Row, after: Row) -> str:
         for label, found in self._search.spec_states.actions.after(before):

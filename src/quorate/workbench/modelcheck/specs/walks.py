@@ -1,7 +1,5 @@
 """Random walks through a specification that is too large to search."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """Applies a world's symmetry to whole arrays of rows, with the same results as `Orbits.fold`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -16,8 +16,6 @@ Source     Clarke, Enders, Filkorn and Jha, Exploiting Symmetry in Temporal Logi
            FMSD 9(1/2) 1996; Ip and Dill, Better Verification Through Symmetry, FMSD 9(1/2) 1996.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """Finds the representative of a row's orbit, and the permutation that leads to it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from itertools import pairwise
 from typing import Any

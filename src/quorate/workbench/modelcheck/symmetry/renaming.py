@@ -7,8 +7,6 @@ is renamed to the configured list of the renamed nodes, in its declared order. E
 renamed item by item.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping

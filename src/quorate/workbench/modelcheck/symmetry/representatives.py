@@ -7,8 +7,6 @@ signatures ascend. Other orders are tried only among names with equal signatures
 Source: Ip and Dill, Better Verification Through Symmetry, FMSD 9(1/2) 1996.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -67,7 +65,12 @@ class CellFunction:
             is_needed[cells] = True
             new = np.flatnonzero(is_needed & ~self._is_known)
             columns = self._starts.searchsorted(new, "right") - 1
-            results = map(self._function, columns.tolist(), (new - self._starts[columns]).tolist())
+            results = map(
+                self._function,
+                columns.tolist(),
+                (new - self._starts[columns]).tolist(),
+                strict=False,
+            )
             width = self._results.shape[1]
             self._results[new] = np.array([*results], self._results.dtype).reshape(-1, width)
             self._is_known[new] = True

@@ -1,7 +1,5 @@
 """A model that verifies that every step commutes with every permutation of a symmetry."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """Mutants of the Byzantine generals, with one traitor."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.properties.consensus import Decided
 from quorate.protocols.byzantine.byzantine_generals import RETREAT, Lieutenant, Path, Says

@@ -1,7 +1,5 @@
 """Mutants of the interactive generals. Two or three nodes are enough to catch them."""
 
-from __future__ import annotations
-
 from quorate.protocols.byzantine.byzantine_generals import ATTACK, Says
 from quorate.workbench.mutants import mutant
 from quorate.workbench.mutants.byzantine import byzantine_generals

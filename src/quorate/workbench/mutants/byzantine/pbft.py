@@ -4,8 +4,6 @@ Two real systems did not check the checkpoint that a new view starts from (indy-
 1111). Seeds too rarely reach a state in which that matters, so test vectors cover it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from itertools import product
 

@@ -4,8 +4,6 @@ The worlds are as small as the rules permit. The clock skew, the message delay a
 lease are 1 ms each. r2 has the true time, r3 is ahead by the skew, and r4 is silent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import product
 

@@ -3,8 +3,6 @@
 Only one replica runs the protocol. The others send given messages, at any time and in any order.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from quorate.kernel import (

@@ -1,7 +1,5 @@
 """Mutants of PBFT's normal case."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import product
 

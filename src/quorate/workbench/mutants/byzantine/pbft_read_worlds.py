@@ -3,8 +3,6 @@
 r1 is a Byzantine primary. The view never changes, because r1 serves enough of the backups.
 """
 
-from __future__ import annotations
-
 from itertools import product
 
 from msgspec.structs import replace

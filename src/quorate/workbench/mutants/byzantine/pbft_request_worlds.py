@@ -1,7 +1,5 @@
 """Worlds in which the checker tests how a faulty node can abuse requests and replies in PBFT."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from quorate.kernel import (

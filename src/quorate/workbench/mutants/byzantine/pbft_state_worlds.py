@@ -4,8 +4,6 @@ Only r4 runs the protocol. The others send given messages, at any time and in an
 messages of r2 and r3 are true, but the primary r1 may lie.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Context, Map, Message, NodeId, Output, Signed, World, always, sometimes

@@ -1,7 +1,5 @@
 """Mutants of reliable broadcast, with one traitor."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, Message, NodeId, QuorumSystem, Threshold
 from quorate.protocols.byzantine.reliable_broadcast import Echo, Initial, Node, Ready
 from quorate.workbench.mutants import mutant

@@ -1,7 +1,5 @@
 """Mutants of the signed generals, with one traitor."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, Message, NodeId

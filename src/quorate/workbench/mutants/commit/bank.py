@@ -1,7 +1,5 @@
 """Mutants of the cash withdrawal with two-phase commit."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context

@@ -1,7 +1,5 @@
 """Mutants of cooperative termination."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.protocols.commit.cooperative_termination import Inquire, Participant
 from quorate.protocols.commit.gray_lamport_commit import Abort

@@ -1,7 +1,5 @@
 """Mutants of Gray and Lamport's two-phase commit."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.properties.commit import Outcome
 from quorate.protocols.commit import gray_lamport_commit

@@ -1,7 +1,5 @@
 """Mutants of Paxos Commit."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import msgspec

@@ -1,7 +1,5 @@
 """Mutants of presumed abort."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.properties.commit import Outcome
 from quorate.protocols.commit.presumed_abort import OTHER, Coordinator, Participant

@@ -1,7 +1,5 @@
 """Mutants of presumed commit."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId
 from quorate.properties.commit import Outcome
 from quorate.protocols.commit.presumed_commit import Coordinator, Participant

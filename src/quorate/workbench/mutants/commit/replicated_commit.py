@@ -1,7 +1,5 @@
 """Mutants of two-phase commit over a replicated log."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Ballot, Context, NodeId

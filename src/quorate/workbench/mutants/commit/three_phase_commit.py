@@ -4,8 +4,6 @@ The first mutants break the protocol although messages are timely. The others br
 after a crash.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, Map, NodeId

@@ -1,7 +1,5 @@
 """Mutants of flooding consensus."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, Network, NodeId, World

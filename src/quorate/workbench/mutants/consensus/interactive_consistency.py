@@ -1,7 +1,5 @@
 """Mutants of interactive consistency, and of the consensus protocol that is built on it."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, Map, NodeId, Output, World

@@ -1,7 +1,5 @@
 """Mutants of atomic broadcast by token. Each breaks a rule for passing the token."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, NodeId

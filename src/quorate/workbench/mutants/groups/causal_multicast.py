@@ -1,7 +1,5 @@
 """Mutants of causal multicast."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Mutants of view-synchronous multicast."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Mutants of the reliable link."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, NodeId, World
 from quorate.properties.link import Delivered
 from quorate.protocols.links import reliable_link

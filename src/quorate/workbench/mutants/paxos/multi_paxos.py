@@ -1,7 +1,5 @@
 """Mutants of Multi-Paxos."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Ballot, Context, Flexible, Map, NodeId, Threshold, World

@@ -4,8 +4,6 @@ The replica inherits its reads and its votes from Multi-Paxos. Their mutants are
 the small world of Multi-Paxos catches them.
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ Each world shows what goes wrong without one rule. With the rule in place, most 
 The protocol's own `finite_worlds` are those in which a cluster also serves its client.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from quorate.kernel import Ballot, Flexible, GlobalState, Majority, Network, NodeId, World, always

@@ -1,7 +1,5 @@
 """Mutants of primary and backups."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from quorate.kernel import Context, NodeId

@@ -1,7 +1,5 @@
 """Mutants of available copies (read one, write all)."""
 
-from __future__ import annotations
-
 from quorate.kernel import Context, Map, NodeId
 from quorate.properties.register import noticed
 from quorate.protocols.replication import read_one_write_all

@@ -5,8 +5,6 @@ and only read at the end. Outputs are evaluated in the same way whether the run 
 took place on real processes.
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Iterable, Sequence

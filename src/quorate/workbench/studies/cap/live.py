@@ -1,7 +1,5 @@
 """The CAP experiment on processes of this machine, with real sockets and disks."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from collections import Counter

@@ -4,8 +4,6 @@ Each process has its own directory. Every output is recorded with the time at wh
 processes share the machine's clock, so the run can be checked like a simulation.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets
@@ -100,7 +98,7 @@ class ProcessGroup:
         """Handle one message from a child process: its ready signal, its address, or an output."""
         try:
             message = pipe.recv()
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             asyncio.get_running_loop().remove_reader(pipe.fileno())
             if self._ended is None and self._user is not None:
                 self._ended = node

@@ -7,8 +7,6 @@ Each site is a node with a replica and a client. The clients read and write keys
 whether or not the last call was served, and output `Called` and `Returned`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import msgspec

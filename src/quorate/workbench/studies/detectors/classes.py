@@ -8,8 +8,6 @@ Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed
 1996, section 2, figure 1.
 """
 
-from __future__ import annotations
-
 import operator
 import random
 from collections.abc import Collection, Sequence
@@ -180,7 +178,10 @@ def strongest(lost: Collection[str]) -> str:
         " and ".join(
             CLASSES[parts]
             for parts in left
-            if not any(other != parts and all(map(operator.ge, other, parts)) for other in left)
+            if not any(
+                other != parts and all(map(operator.ge, other, parts, strict=False))
+                for other in left
+            )
         )
         or NONE
     )

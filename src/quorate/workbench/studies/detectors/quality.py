@@ -7,8 +7,6 @@ Source: Chen, Toueg and Aguilera, On the Quality of Service of Failure Detectors
 on Computers 51(5) 2002, section 2.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable, Iterator, Mapping
 from statistics import fmean

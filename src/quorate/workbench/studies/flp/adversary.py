@@ -11,8 +11,6 @@ JACM 32(2) 1985, section 3; Constable, Effectively Nonblocking Consensus Procedu
 Forever, 2008, on such an adversary as a program.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator
 from typing import Any, NamedTuple
 

@@ -8,8 +8,6 @@ Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with
 JACM 32(2) 1985, section 3.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable
 from typing import Any

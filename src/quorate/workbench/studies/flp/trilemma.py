@@ -8,8 +8,6 @@ Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with
 JACM 32(2) 1985.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 

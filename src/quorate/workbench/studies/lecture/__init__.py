@@ -10,8 +10,6 @@ Command: `quorate lecture`.
 Read `claim` first. `systems` presents each system of the lecture with one run, and with its claims.
 """
 
-from __future__ import annotations
-
 import re
 
 from quorate.protocols import unknown

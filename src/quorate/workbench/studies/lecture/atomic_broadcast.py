@@ -1,8 +1,6 @@
 """Claims on ABCAST: the cost and the use of dynamic uniformity, and its equivalence to
 consensus."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Crash, Note, Trace

@@ -1,7 +1,5 @@
 """Claims on atomic commit: two-phase commit and its variants, three-phase commit, Paxos Commit."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

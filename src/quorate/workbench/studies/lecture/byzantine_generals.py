@@ -1,7 +1,5 @@
 """Claims on Byzantine generals."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

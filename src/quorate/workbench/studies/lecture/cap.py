@@ -1,7 +1,5 @@
 """Claims on CAP: three kinds of store, and what each does in a partition."""
 
-from __future__ import annotations
-
 import functools
 
 from quorate.kernel import Network

@@ -4,8 +4,6 @@ A claim holds if each of its findings is as the lecture says. If the lecture say
 goes wrong, the expected finding is a violation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import msgspec

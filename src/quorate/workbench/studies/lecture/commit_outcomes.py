@@ -1,7 +1,5 @@
 """Describes the end of a commit protocol's run: which participants decided, and which wait."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from quorate.kernel import GlobalState, NodeId

@@ -1,7 +1,5 @@
 """Claims on what consensus is, and on its variants."""
 
-from __future__ import annotations
-
 from quorate.kernel import Header, Network
 from quorate.properties.consensus import Decided, Proposed
 from quorate.workbench.sim.fault_script import Fault, run_scripted

@@ -1,7 +1,5 @@
 """Claims on coordination other than consensus and groups."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 from quorate.kernel import QuorumSystem

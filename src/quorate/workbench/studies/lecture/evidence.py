@@ -1,7 +1,5 @@
 """The ways to support a claim: all schedules of a world, many seeds, or one scripted run."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

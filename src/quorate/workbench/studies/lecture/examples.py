@@ -4,8 +4,6 @@ Each function returns a value for `Finding.example`. The example is run only if 
 findings has a trace.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterable, Mapping
 

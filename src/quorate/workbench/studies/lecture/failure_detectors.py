@@ -1,7 +1,5 @@
 """Claims on consensus in practice, and on failure detectors."""
 
-from __future__ import annotations
-
 import math
 
 from quorate.kernel import Header

@@ -1,7 +1,5 @@
 """Claims on the impossibility of consensus in an asynchronous system."""
 
-from __future__ import annotations
-
 from quorate.kernel import Header, Output
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world

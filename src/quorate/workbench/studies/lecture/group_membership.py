@@ -1,7 +1,5 @@
 """Claims on groups: how the members agree on who belongs to the group."""
 
-from __future__ import annotations
-
 from quorate.kernel import Header
 from quorate.properties.views import Installed
 from quorate.protocols import build_world

@@ -1,7 +1,5 @@
 """The headings of the lecture's slides, in its order, grouped into chapters."""
 
-from __future__ import annotations
-
 CHAPTERS: dict[str, tuple[str, ...]] = {
     "Nodes, messages and networks": (
         "The Players",

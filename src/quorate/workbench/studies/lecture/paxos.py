@@ -1,7 +1,5 @@
 """Claims on Paxos."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

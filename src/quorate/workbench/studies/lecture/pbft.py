@@ -1,7 +1,5 @@
 """Claims on services that tolerate traitors in practice."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import msgspec

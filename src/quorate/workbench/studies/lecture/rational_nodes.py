@@ -6,8 +6,6 @@ no such messages as long as all others follow it.
 Source: Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005, section 2.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from quorate.kernel import NodeId, Output, World

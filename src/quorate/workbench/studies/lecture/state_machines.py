@@ -1,7 +1,5 @@
 """Three key-value state machines on one replicated log, of which one is cut off for a while."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate._util.type_preparation import prepared

@@ -1,7 +1,5 @@
 """Claims on nodes, messages and networks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from quorate.kernel import Header, Receive, Trace, World

@@ -1,7 +1,5 @@
 """The systems of the lecture, each with an explanation and one short run that shows it at work."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 import msgspec

@@ -8,8 +8,6 @@ number of votes are equivalent, and only one is kept. As a result, checking seve
 less than a second, although two traitors among them have 2⁴⁰ ways to lie.
 """
 
-from __future__ import annotations
-
 from itertools import product
 
 from quorate.kernel import NodeId

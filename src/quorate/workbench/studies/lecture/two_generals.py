@@ -1,7 +1,5 @@
 """Claims on two generals, and on the bank and its cash machine."""
 
-from __future__ import annotations
-
 import msgspec
 
 from quorate.kernel import Header, Trace

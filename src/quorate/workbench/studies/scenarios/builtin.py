@@ -1,7 +1,5 @@
 """The built-in scenarios, each of which is fitted to the protocol that it is run with."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 import msgspec

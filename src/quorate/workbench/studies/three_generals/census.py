@@ -1,7 +1,5 @@
 """A count of all two-round protocols for three generals, by the way in which each fails."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 

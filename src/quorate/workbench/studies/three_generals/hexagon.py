@@ -1,7 +1,5 @@
 """The hexagon argument, which refutes any given protocol for three generals."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """Atomic commit, with its decisions in a store in one of the databases that take part."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from pathlib import Path

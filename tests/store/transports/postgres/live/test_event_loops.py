@@ -1,7 +1,5 @@
 """A store in PostgreSQL works on an event loop without `add_reader`, as on Windows."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

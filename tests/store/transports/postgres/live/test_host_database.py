@@ -1,7 +1,5 @@
 """The store does no harm to the database that it lives in, whatever happens there."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

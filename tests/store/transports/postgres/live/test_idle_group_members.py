@@ -1,7 +1,5 @@
 """An idle member of a group, while another program writes more than the store's history holds."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Silent connections, slow commits, cancelled waits and failing notifications on a real server."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

@@ -10,8 +10,6 @@ unused   Its grace period outlasts the test, so even a free lock must not be gra
          On a slow machine, the staged store's period may be over before the successor starts.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Iterator, Sequence

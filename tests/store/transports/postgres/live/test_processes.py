@@ -1,7 +1,5 @@
 """Real programs on PostgreSQL: their connections, forks and gevent, TLS, and several hosts."""
 
-from __future__ import annotations
-
 import pytest
 
 from client import test_gevent

@@ -1,7 +1,5 @@
 """A program that finds no store in a database creates one, which may be a mistake."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 Each control is a store on the same server whose flush does not wait, and must lose a write.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

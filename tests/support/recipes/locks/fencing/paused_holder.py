@@ -3,8 +3,6 @@
 Usage: python -m support.recipes.locks.fencing.paused_holder ENDPOINT LOCK DRIVER URL PAUSE FENCED
 """
 
-from __future__ import annotations
-
 import enum
 import os
 import signal

@@ -1,12 +1,10 @@
 """Tools for tests of the client on a real etcd."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools
 from collections.abc import Callable, Coroutine, Iterator
-from typing import Any, ParamSpec
+from typing import Any
 from unittest import mock
 
 from quorate import AsyncClient
@@ -16,10 +14,8 @@ from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.member_connection import GrpcConnection, ResponseStream
 from support.waiting import HANG_S
 
-P = ParamSpec("P")
 
-
-def run(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
+def run[**P](test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
     """Run an asynchronous test, which fails if it hangs."""
 
     @functools.wraps(test)

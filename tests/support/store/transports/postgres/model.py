@@ -3,8 +3,6 @@
 `test_table.py` runs the same tests on this model and on PostgreSQL.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import copy

@@ -1,7 +1,5 @@
 """The blocking client, in threads."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import queue

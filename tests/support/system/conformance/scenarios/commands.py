@@ -1,7 +1,5 @@
 """The commands that use and show keys, locks and jobs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import io

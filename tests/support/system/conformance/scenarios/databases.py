@@ -1,7 +1,5 @@
 """The fence and the outbox, in SQLite."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import json

@@ -1,7 +1,5 @@
 """Process groups: messages and views."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from dataclasses import dataclass

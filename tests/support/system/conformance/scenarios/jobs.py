@@ -1,7 +1,5 @@
 """Singletons, sharded jobs and scheduled jobs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import Counter

@@ -1,7 +1,5 @@
 """Keys, ranges, transactions, leases, `update` and `atomic`."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import random

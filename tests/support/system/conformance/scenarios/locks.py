@@ -1,7 +1,5 @@
 """Locks, semaphores and groups."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

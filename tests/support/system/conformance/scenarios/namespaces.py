@@ -1,7 +1,5 @@
 """Clients with different namespaces share a store, and nothing else."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets

@@ -1,7 +1,5 @@
 """Replicated objects and state machines, and decisions of single values."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from functools import partial

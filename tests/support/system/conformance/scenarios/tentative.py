@@ -1,7 +1,5 @@
 """Tentative calls of a replicated object."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from support.recipes.bank import Bank

@@ -1,7 +1,5 @@
 """Watches and mirrors."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import time

@@ -1,7 +1,5 @@
 """Calls that affect the whole store. These scenarios run after the others."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

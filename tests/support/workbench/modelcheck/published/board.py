@@ -1,7 +1,5 @@
 """Specifications over shared variables, as a single actor. Its choices are the actions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any

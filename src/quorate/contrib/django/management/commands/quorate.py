@@ -1,7 +1,5 @@
 """`manage.py quorate`: the `quorate` command, with the project's store and namespace."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

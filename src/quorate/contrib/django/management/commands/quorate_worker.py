@@ -1,7 +1,5 @@
 """`manage.py quorate_worker`: a process that runs the project's jobs."""
 
-from __future__ import annotations
-
 import logging
 from argparse import ArgumentParser, ArgumentTypeError
 from typing import Any
