@@ -1,6 +1,6 @@
 # An image that runs one replica, or any other command of Quorate. In the root of the repository:
 #     docker build --file deploy/Dockerfile --tag quorate .
-FROM python:3.13-slim AS build
+FROM python:3.15-slim AS build
 COPY pyproject.toml README.md LICENSE requirements/dev.lock /source/
 COPY src /source/src
 # The lock file gives the versions that the tests ran with. Its hashes cannot be constraints.
@@ -8,7 +8,7 @@ RUN sed -n 's/^\([a-z].*==.*\) \\$/\1/p' /source/dev.lock > /source/constraints.
     && python -m venv /opt/quorate \
     && /opt/quorate/bin/pip install --no-cache-dir --constraint /source/constraints.txt "/source[server,etcd]"
 
-FROM python:3.13-slim
+FROM python:3.15-slim
 COPY --from=build /opt/quorate /opt/quorate
 # A new Docker volume gets the owner of the directory on which it is mounted.
 RUN useradd --uid 10001 --user-group --home-dir /var/lib/quorate quorate \

@@ -22,9 +22,13 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - id: list
         run: |
-          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements/dev.lock)" nox --sessions parts -- --json > parts.json
+          python -m pip install "$(grep -o '^nox==[0-9.]*' requirements/dev.lock)"
+          python -m nox --sessions parts -- --json > parts.json
           echo "parts=$(cat parts.json)" >> "$GITHUB_OUTPUT"
 
   part:
@@ -44,7 +48,9 @@ jobs:
       - name: Install Python, git and make
         run: |
           apt-get update -q
-          apt-get install -y -q --no-install-recommends ca-certificates git make python3
+          apt-get install -y -q --no-install-recommends ca-certificates git make
+          micromamba create -y -q -p /opt/python --override-channels -c conda-forge python=3.15
+          echo /opt/python/bin >> "$GITHUB_PATH"
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the compilers for etcd and its clients
         if: matrix.part == 'etcd'

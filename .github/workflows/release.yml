@@ -21,6 +21,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: |
           python3 -m venv .venv
           .venv/bin/pip install --require-hashes -r requirements/installer.lock
@@ -55,14 +58,14 @@ jobs:
     needs: package
     runs-on: ubuntu-latest
     timeout-minutes: 45
-    container: debian:12 # as in ci.yml
+    container: python:3.15-slim-bookworm # as in ci.yml
     permissions:
       contents: read
     steps:
-      - name: Install Python, git and make
+      - name: Install git and make
         run: |
           apt-get update -q
-          apt-get install -y -q --no-install-recommends ca-certificates git make python3
+          apt-get install -y -q --no-install-recommends ca-certificates git make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:

@@ -36,7 +36,7 @@ from support.servers.postgres import Postgres, role_url
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
-OLDEST, *BETWEEN, NEWEST = PYTHONS
+OLDEST, NEWEST = PYTHONS[0], PYTHONS[-1]
 FROM_A_CLONE = re.compile(r"""not\s(?:yet\s)?on\sPyPI|pip install ['"]?\.|pip install.*\bclone""")
 RELEASE = Release(f"v{__version__}", "Owner/name")
 UV = (sys.executable, "-m", "uv", "--quiet")
@@ -46,6 +46,7 @@ HANG_S = 900
 def test_the_metadata_agrees_with_the_readme_and_itself() -> None:
     assert f"**{PROJECT['description']}**" in (ROOT / "README.md").read_text()
     assert PROJECT["requires-python"] == f">={OLDEST}"
+    assert (ROOT / ".python-version").read_text() == f"{NEWEST}\n"
 
 
 def test_each_dependency_has_a_lower_bound_and_no_other() -> None:
@@ -249,16 +250,9 @@ def find_python(tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], str
 
 
 MATRIX = [
-    *(
-        (extra, version, resolution)
-        for extra in ("plain", *PROJECT["optional-dependencies"])
-        for version, resolution in [
-            (OLDEST, "lowest-direct"),
-            (OLDEST, "highest"),
-            (NEWEST, "highest"),
-        ]
-    ),
-    *(("plain", version, "highest") for version in BETWEEN),
+    (extra, version, resolution)
+    for extra in ("plain", *PROJECT["optional-dependencies"])
+    for version, resolution in [(OLDEST, "lowest-direct"), *((it, "highest") for it in PYTHONS)]
 ]
 
 

@@ -10,10 +10,10 @@ from support.paths import ROOT
 from support.tiers import Tier
 
 
-def test_ci_runs_the_oldest_and_the_newest_python() -> None:
-    oldest, *_, newest = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text())
+def test_ci_runs_each_supported_python() -> None:
+    versions = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text())
     jobs = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_text())["jobs"]
-    assert jobs["test"]["strategy"]["matrix"]["python"] == [oldest, newest]
+    assert jobs["test"]["strategy"]["matrix"]["python"] == versions
 
 
 def test_the_jobs_of_ci_run_every_tier_strictly() -> None:
