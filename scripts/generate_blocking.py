@@ -178,8 +178,9 @@ def _globals(module: ast.Module, file: Path) -> dict[str, str]:
             case ast.Import(names):
                 found |= {it.asname or it.name: f"import {ast.unparse(it)}" for it in names}
             case ast.ImportFrom(source, names):
+                start = "lazy from" if node.is_lazy else "from"
                 for it in names:
-                    found[it.asname or it.name] = f"from {source} import {ast.unparse(it)}"
+                    found[it.asname or it.name] = f"{start} {source} import {ast.unparse(it)}"
             case ast.ClassDef(name) | ast.Assign([ast.Name(name)]):
                 found[name] = f"from {PACKAGE}.{file.stem} import {name}"
     return found

@@ -19,6 +19,9 @@ PYODIDE_FILES = (
 )
 LEFT_OUT = {"admin", "cli", "client", "recipes", "server", "sql", "store", "studies", "testing"}
 """The folders of the package that the playground does not import."""
+LAZY_EXPORTS = {"quorate/__init__.py", "quorate/workbench/__init__.py"}
+"""These consist of lazy imports, which Pyodide's Python cannot parse. The playground imports each
+name from its own module, so it gets them as empty files."""
 
 
 def install(folder: Path) -> None:
@@ -37,7 +40,9 @@ def install(folder: Path) -> None:
     with zipfile.ZipFile(python / "quorate.zip", "w", zipfile.ZIP_DEFLATED) as archive:
         for source in sorted((ROOT / "src/quorate").rglob("*.py")):
             relative = source.relative_to(ROOT / "src")
-            if LEFT_OUT.isdisjoint(relative.parts):
+            if relative.as_posix() in LAZY_EXPORTS:
+                archive.writestr(relative.as_posix(), "")
+            elif LEFT_OUT.isdisjoint(relative.parts):
                 archive.write(source, relative)
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+from annotationlib import Format
 from datetime import timedelta
 from typing import Any
 from unittest import mock
@@ -230,7 +231,9 @@ def test_options_are_keyword_only_and_durations_take_a_timedelta() -> None:
         for kind in (AsyncClient, Client, quorate.AsyncLease, quorate.Lease)
         for name, method in inspect.getmembers(kind, inspect.isfunction)
         if name == "__init__" or not name.startswith("_")
-        for parameter in inspect.signature(method).parameters.values()
+        for parameter in inspect.signature(
+            method, annotation_format=Format.STRING
+        ).parameters.values()
         if "float" in str(parameter.annotation)
         or (
             parameter.default is not parameter.empty

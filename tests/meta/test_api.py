@@ -1,7 +1,7 @@
 """The public names of the package."""
 
-import ast
 import importlib
+import inspect
 import pickle
 import subprocess
 import sys
@@ -13,8 +13,7 @@ import pytest
 import quorate
 import quorate.sql
 import quorate.testing
-from lint_docstrings import PUBLIC_MODULES
-from support.meta.source import PACKAGE, tree
+from lint_docstrings import PUBLIC_MODULES, public_objects
 
 
 @pytest.mark.parametrize("module", [quorate, quorate.sql])
@@ -23,24 +22,13 @@ def test_each_public_name_exists_and_is_documented(module: ModuleType) -> None:
     assert [name for name in module.__all__ if not getattr(module, name).__doc__] == []
 
 
-@pytest.mark.parametrize(
-    ("module", "file"),
-    [
-        (quorate, "__init__.py"),
-        (quorate.sql, "sql/__init__.py"),
-        (quorate.testing, "testing/__init__.py"),
-    ],
-)
-def test_type_checkers_see_the_names_that_programs_find(module: ModuleType, file: str) -> None:
-    block = next(node for node in tree(PACKAGE / file).body if isinstance(node, ast.If))
-    typed = {
-        (node.module, alias.name, alias.asname)
-        for node in block.body
-        if isinstance(node, ast.ImportFrom)
-        for alias in node.names
-    }
-    found = {(m, name, name) for m, names in module._EXPORTS.items() for name in names}
-    assert typed == found
+def test_the_annotations_of_each_public_function_can_be_evaluated():
+    """`help`, `inspect.signature` and `mock.create_autospec` evaluate them. A name that is imported
+    only for type checkers would raise NameError there."""
+    functions = [it for it in public_objects(PUBLIC_MODULES).values() if inspect.isfunction(it)]
+    assert quorate.Client.cron in functions
+    for function in functions:
+        inspect.signature(function)
 
 
 def test_a_name_that_does_not_exist_is_an_attribute_error() -> None:
@@ -89,7 +77,6 @@ def test_importing_quorate_loads_nothing_else_of_it() -> None:
         "quorate",
         "quorate._version",
         "quorate._util",
-        "quorate._util.exports",
         "quorate._util.final_cleanup",
     }
 
@@ -99,7 +86,7 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
     """pytest imports the plugin in each run of any project that has Quorate installed."""
     loaded = modules_after("import quorate.testing.pytest_plugin")
     assert {name for name in loaded if name.startswith("quorate.")} == {
-        "quorate._version", "quorate._util", "quorate._util.exports", "quorate.testing",
+        "quorate._version", "quorate._util", "quorate.testing",
         "quorate.testing.pytest_plugin", "quorate._util.final_cleanup",
     }  # fmt: skip
 

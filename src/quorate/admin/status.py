@@ -1,7 +1,6 @@
 """Builds the table that `quorate status` shows, for each kind of store."""
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -22,9 +21,13 @@ from quorate.store.transports.etcd.url import EtcdUrl
 from quorate.store.transports.native.admin import reports_in
 from quorate.store.transports.postgres.url import PostgresUrl
 from quorate.store.transports.target import StoreTarget
-
-if TYPE_CHECKING:
-    from quorate.admin.doctor.postgres import DatabaseSurvey
+lazy from quorate.admin.doctor.postgres import DatabaseSurvey, diagnose_database, survey_database
+lazy from quorate.store.transports.etcd.member_status import (
+    HiddenStatus,
+    MemberStatus,
+    has_quorum,
+    survey,
+)
 
 CLUSTER_HEADINGS = ("endpoint", "node", "role", "applied", "revision", "keys", "version", "format")
 FOLDER_HEADINGS = ("folder", "state", "revision", "keys", "version", "format")
@@ -160,8 +163,6 @@ async def folder_status(target: StoreTarget) -> StatusTable:
 
 async def database_status(url: PostgresUrl) -> StatusTable:
     """Query the status of a store in PostgreSQL. This needs the extra "postgres"."""
-    from quorate.admin.doctor.postgres import survey_database
-
     try:
         survey = await survey_database(url)
     except RequestFailed as error:
@@ -174,8 +175,6 @@ async def database_status(url: PostgresUrl) -> StatusTable:
 
 def database_table(survey: DatabaseSurvey) -> StatusTable:
     """Return the status of a store in PostgreSQL that has responded."""
-    from quorate.admin.doctor.postgres import diagnose_database
-
     server, store = survey.server, survey.store
     role = "retired" if survey.is_retired else "primary"
     counts = str(store.keys), format_size(store.used_bytes), _format(store.format, FORMAT)
@@ -192,13 +191,6 @@ def database_table(survey: DatabaseSurvey) -> StatusTable:
 
 async def etcd_status(url: EtcdUrl) -> StatusTable:
     """Query the status of each member of etcd. This needs the extra "etcd"."""
-    from quorate.store.transports.etcd.member_status import (
-        HiddenStatus,
-        MemberStatus,
-        has_quorum,
-        survey,
-    )
-
     members: dict[str, MemberStatus | HiddenStatus | None] = {}
     rows = []
     warnings = []

@@ -8,7 +8,7 @@ libraries of the other kinds.
 import asyncio
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.admin import status
@@ -33,10 +33,19 @@ from quorate.store.transports.native.target import NativeTarget
 from quorate.store.transports.pbft.target import PbftCluster
 from quorate.store.transports.postgres.target import PostgresDatabase
 from quorate.store.transports.target import StoreTarget
-
-if TYPE_CHECKING:
-    from quorate.admin.doctor.findings import Examination
-    from quorate.store.state.backup_file import BackupInfo
+lazy from quorate.admin.backups.backup import back_up_from_leader, save_store
+lazy from quorate.admin.backups.pbft_backup import back_up_pbft
+lazy from quorate.admin.doctor import postgres
+lazy from quorate.admin.doctor.collect import examine_pbft, examine_replicas
+lazy from quorate.admin.doctor.findings import Examination
+lazy from quorate.server.folder_daemon import folder_config
+lazy from quorate.store.state.backup_file import BackupInfo, read_backup
+lazy from quorate.store.transports.postgres.admin import (
+    exclude_older_programs,
+    install_store,
+    load_store,
+    try_write,
+)
 
 RETRY_S = 0.5
 
@@ -121,15 +130,11 @@ class NativeAdmin(StoreAdmin[NativeTarget]):
         return await status.check_retired(self.target)
 
     async def examine(self, *, verifies: bool = True) -> Examination:
-        from quorate.admin.doctor.collect import examine_replicas
-
         return await examine_replicas(self.target.connection_string(), verifies=verifies)
 
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.backups.backup import back_up_from_leader
-
         return await back_up_from_leader(self.target.connector(), file, timeout_s, on_progress)
 
     async def retire(self, timeout_s: float) -> None:
@@ -147,8 +152,6 @@ class FolderAdmin(NativeAdmin):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.server.folder_daemon import folder_config
-
         folder_config(Path(self.target.path))  # raises UsageError at once if its data is lost
         return await super().backup(file, timeout_s, on_progress=on_progress)
 
@@ -159,8 +162,6 @@ class PbftAdmin(NativeAdmin):
     target: PbftCluster
 
     async def examine(self, *, verifies: bool = True) -> Examination:
-        from quorate.admin.doctor.collect import examine_pbft
-
         connection = self.target.connection_string()
         if not connection.credentials.operator:  # a local cluster, whose reports are not signed
             return await super().examine(verifies=verifies)
@@ -169,8 +170,6 @@ class PbftAdmin(NativeAdmin):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.backups.pbft_backup import back_up_pbft
-
         self.target.check_client()
         return await back_up_pbft(self.target.connector(), file, timeout_s, on_progress)
 
@@ -209,10 +208,6 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         return await status.database_status(self.target.url)
 
     async def examine(self, *, verifies: bool = True) -> Examination:
-        from quorate.admin.doctor import postgres
-        from quorate.admin.doctor.findings import Examination
-        from quorate.store.transports.postgres.admin import try_write
-
         try:
             await try_write(self.target.url)
             survey = await postgres.survey_database(self.target.url)
@@ -226,9 +221,6 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        from quorate.admin.backups.backup import save_store
-        from quorate.store.transports.postgres.admin import load_store
-
         deadline = time.monotonic() + timeout_s
         while True:
             try:
@@ -239,15 +231,9 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
             await asyncio.sleep(RETRY_S)
 
     async def partial_backup(self, file: Path) -> BackupInfo:
-        from quorate.admin.backups.backup import save_store
-        from quorate.store.transports.postgres.admin import load_store
-
         return save_store(await load_store(self.target.url, partial=True), self.target.name, file)
 
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
-        from quorate.store.state.backup_file import read_backup
-        from quorate.store.transports.postgres.admin import install_store
-
         info, store = read_backup(file, on_progress=on_progress)
         await install_store(self.target.url, store)
         return info
@@ -256,8 +242,6 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         await retire(self.target.transport(), timeout_s)
 
     async def raise_format(self, format: int, timeout_s: float) -> bool:
-        from quorate.store.transports.postgres.admin import exclude_older_programs
-
         await exclude_older_programs(self.target.url, format)
         try:
             return await super().raise_format(format, timeout_s)
@@ -276,8 +260,6 @@ class EtcdAdmin(StoreAdmin[EtcdCluster]):
         return await status.etcd_status(self.target.url)
 
     async def examine(self, *, verifies: bool = True) -> Examination:
-        from quorate.admin.doctor.findings import Examination
-
         self.target.check_client()
         return Examination([], is_available=True, covers_store=False)
 

@@ -29,6 +29,7 @@ import re
 import signal
 import sys
 from collections.abc import Sequence
+lazy import traceback
 
 import click
 
@@ -40,6 +41,8 @@ from quorate.cli.commands import EXTRAS, GROUPS, HELP_FLAGS, all_commands, load,
 from quorate.cli.hang_detector import detect_hangs, user_files
 from quorate.cli.help import print_group_help, print_main_help
 from quorate.errors import QuorateError, UsageError
+lazy from quorate._platform.processes import exit_by_sigint
+lazy from quorate.cli.completion import print_candidates
 
 INTERRUPTED = 130
 CLOSED_PIPE = 141  # as after SIGPIPE: 0 would mean "holds"
@@ -52,8 +55,6 @@ def main() -> None:
     streams.prepare()
     code = run(sys.argv[1:])
     if code == INTERRUPTED:
-        from quorate._platform.processes import exit_by_sigint
-
         exit_by_sigint()
     gc.freeze()  # otherwise Python would run a full garbage collection before it exits
     sys.exit(code)
@@ -99,8 +100,6 @@ def _dispatch(words: list[str]) -> int:
     elif name == "--version":
         print(__version__)
     elif name == "__complete":
-        from quorate.cli.completion import print_candidates
-
         print_candidates(words[-1])
     elif name.startswith("-"):
         raise UsageError(f"No such option: {name}. A command's options must follow the command")
@@ -204,8 +203,6 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
             return _fail(f"this command requires {package}: {install}", BAD_ARGUMENTS)
 
     if debug:
-        import traceback
-
         print(escaped("".join(traceback.format_exception(error)), LAYOUT), end="", file=sys.stderr)
 
     location = _user_location(error)
@@ -220,8 +217,6 @@ def _user_location(error: BaseException) -> str:
 
     The text begins like " in FILE, line N". It is empty if no file of the user is in the traceback.
     """
-    import traceback
-
     files = user_files()
     for frame in reversed(traceback.extract_tb(error.__traceback__)):
         if frame.filename in files:

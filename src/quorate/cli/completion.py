@@ -14,6 +14,7 @@ import click
 from quorate._util.parameters import Argument
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
 from quorate.cli.help import OPTIONS
+lazy from quorate.protocols import names
 
 SCRIPTS = {
     "bash": r"""
@@ -97,8 +98,6 @@ def _argument_candidates(
     if parameter is None:
         return {}
     if parameter.name == "protocol" and isinstance(parameter, click.Argument):
-        from quorate.protocols import names
-
         return dict.fromkeys(names(), "")
     choices = parameter.type.choices if isinstance(parameter.type, click.Choice) else ()
     return dict.fromkeys(choices, "")

@@ -1,14 +1,12 @@
 """The changes of a replicated object, for the asyncio client."""
 
 from collections.abc import AsyncIterator
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from quorate.recipes.objects.object_change import ObjectChange
-
-if TYPE_CHECKING:
-    from quorate.recipes.objects.change_feed import ChangeFeed
-    from quorate.recipes.objects.object_copy import ObjectCopy
-    from quorate.recipes.state_machines.handle import CopyHandle
+lazy from quorate.recipes.objects.change_feed import ChangeFeed
+lazy from quorate.recipes.objects.object_copy import ObjectCopy
+lazy from quorate.recipes.state_machines.handle import CopyHandle
 
 
 class AsyncObjectChanges[T](AsyncIterator[ObjectChange[T]]):
@@ -27,8 +25,6 @@ class AsyncObjectChanges[T](AsyncIterator[ObjectChange[T]]):
     """
 
     def __init__(self, handle: CopyHandle[ObjectCopy]) -> None:
-        from quorate.recipes.objects.change_feed import ChangeFeed
-
         self._new_feed = ChangeFeed
         self._handle = handle
         self._feed: ChangeFeed | None = None

@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -14,9 +13,7 @@ from quorate.server.connection_limits import Connections
 from quorate.store.config.files import Config, load_config
 from quorate.store.replication.audit_log import AuditEvent
 from quorate.store.replication.replicator import Replicator
-
-if TYPE_CHECKING:
-    from quorate.server.tls import ReplicaTls
+lazy from quorate.server.tls import ReplicaTls
 
 log = logging.getLogger(__name__)
 

@@ -29,7 +29,11 @@ import sys
 import threading
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING
+lazy import asyncio  # most of these processes find the folder served, and exit
+lazy import logging
+lazy import secrets
+
+lazy from msgspec.structs import replace
 
 from quorate._platform import file_locks, local_sockets, processes
 from quorate._platform.files import protect_entries
@@ -46,10 +50,19 @@ from quorate.store.api.folder_layout import (
     data_directories,
     missing_data,
 )
-
-# All other imports are in the functions: most of these processes find the folder served, and exit.
-if TYPE_CHECKING:
-    from quorate.store.config.files import Config
+lazy from quorate._platform import shell
+lazy from quorate._util import clock
+lazy from quorate._util.escaping import stderr_handler
+lazy from quorate._util.tasks import first_of
+lazy from quorate.errors import DataLost, QuorateError, UsageError
+lazy from quorate.runtime.event_loop import run
+lazy from quorate.server.embedded_replica import EmbeddedReplica
+lazy from quorate.server.replica import Server
+lazy from quorate.store.api import framing, messages
+lazy from quorate.store.api.store_format import RELEASE
+lazy from quorate.store.config.embedded import NODE_VARIABLE
+lazy from quorate.store.config.files import CLUSTER_FILE, Config, Replica
+lazy from quorate.store.config.location import resolve
 
 STDOUT, STDERR = 1, 2
 HANG_TIMEOUT_S = 2.0
@@ -116,11 +129,6 @@ def _accepts_clients(folder: Path) -> bool:
 
 async def ask_to_make_way(folder: Path) -> None:
     """Ask the server to stop if it has an older release, and wait until it has done so."""
-    import asyncio
-
-    from quorate.store.api import framing, messages
-    from quorate.store.api.store_format import RELEASE
-
     reader = asyncio.StreamReader()
     with contextlib.suppress(OSError):  # `acquire_folder` deals with a server that is gone or hangs
         async with asyncio.timeout(KILL_TIMEOUT_S):
@@ -148,11 +156,6 @@ def folder_config(folder: Path) -> Config:
     Raises:
         UsageError: If the folder's data directory is missing, or there are several.
     """
-    import secrets
-
-    from quorate.errors import UsageError
-    from quorate.store.config.files import Config, Replica
-
     # Starting with an empty store would hide the loss, and hand out locks that are still held.
     if (missing := missing_data(folder)) is not None:
         raise UsageError(
@@ -180,14 +183,6 @@ def folder_config(folder: Path) -> Config:
 async def serve(folder: Path, lock: int) -> None:
     """Serve until there have been no clients for a while, the folder or its socket is gone, or a
     newer release takes over."""
-    import asyncio
-
-    from msgspec.structs import replace
-
-    from quorate._util import clock
-    from quorate._util.tasks import first_of
-    from quorate.server.replica import Server
-
     ended = asyncio.Event()
     replaced = asyncio.Event()
     # The folder may have been renamed since this process or its parent started.
@@ -226,14 +221,6 @@ def _redirect_output(folder: Path, descriptors: tuple[int, ...] = (STDOUT, STDER
 
 def _run_server(folder: Path, lock: int) -> None:
     """Serve the folder, unless another process does or the folder belongs to a cluster."""
-    import logging
-
-    from quorate._platform import shell
-    from quorate._util.escaping import stderr_handler
-    from quorate.errors import DataLost, QuorateError
-    from quorate.runtime.event_loop import run
-    from quorate.store.config.files import CLUSTER_FILE
-
     if not acquire_folder(folder, lock) or (folder / CLUSTER_FILE).exists():
         return
     logging.basicConfig(
@@ -259,10 +246,6 @@ def _run_server(folder: Path, lock: int) -> None:
 
 def _run_embedded(folder: Path, lock: int) -> None:
     """Run the embedded replica that the environment describes, unless another process does."""
-    from quorate.server.embedded_replica import EmbeddedReplica
-    from quorate.store.config.embedded import NODE_VARIABLE
-    from quorate.store.config.location import resolve
-
     if not acquire_folder(folder, lock):
         return
     try:
@@ -277,8 +260,6 @@ def _run_embedded(folder: Path, lock: int) -> None:
 
 
 def _displace_older_server(folder: Path) -> None:
-    import asyncio
-
     # Load the server first. No lease can be renewed until this process serves the folder, and a
     # release that cannot even be imported must not stop the one that works.
     import quorate.server.replica  # noqa: F401

@@ -21,6 +21,7 @@ from quorate.server.log_format import configure_logging
 from quorate.server.replica import Server
 from quorate.store.config.addresses import Address
 from quorate.store.config.files import Config, LogFormat, load_config
+lazy from quorate.server.monitoring import serving
 
 log = logging.getLogger(__name__)
 
@@ -138,6 +139,4 @@ def _http_port(
     if not can_serve_http():
         log.warning(MISSING_HTTP_PACKAGES)
         return contextlib.nullcontext()
-    from quorate.server.monitoring import serving
-
     return serving(server, address)

@@ -25,52 +25,25 @@ No driver or framework is imported unless the application passes an object that 
 package uses the store only through the client, and the client never imports this package.
 """
 
-from quorate._util.exports import lazy
+lazy from quorate.sql.outbox.inbox import create_inbox as create_inbox
+lazy from quorate.sql.outbox.inbox import prune_inbox as prune_inbox
+lazy from quorate.sql.outbox.inbox import record_once as record_once
+lazy from quorate.sql.outbox.message import OutboxMessage as OutboxMessage
+lazy from quorate.sql.outbox.outbox import Outbox as Outbox
+lazy from quorate.sql.outbox.outbox import create_outbox as create_outbox
+lazy from quorate.sql.outbox.outbox import prune_outbox as prune_outbox
+lazy from quorate.sql.two_phase.coordinator import Coordinator as Coordinator
+lazy from quorate.sql.two_phase.errors import Aborted as Aborted
+lazy from quorate.sql.two_phase.errors import DatabaseUnsuitable as DatabaseUnsuitable
+lazy from quorate.sql.two_phase.errors import HeuristicMixed as HeuristicMixed
+lazy from quorate.sql.two_phase.errors import InDoubt as InDoubt
+lazy from quorate.sql.two_phase.errors import ParticipantError as ParticipantError
+lazy from quorate.sql.two_phase.file_directory import FileDirectory as FileDirectory
+lazy from quorate.sql.two_phase.file_directory import StagedFiles as StagedFiles
+lazy from quorate.sql.two_phase.global_transaction import GlobalTransaction as GlobalTransaction
+lazy from quorate.sql.two_phase.participant import AsyncParticipant as AsyncParticipant
+lazy from quorate.sql.two_phase.participant import Participant as Participant
+lazy from quorate.sql.two_phase.recovery import Outcome as Outcome
+lazy from quorate.sql.two_phase.recovery import PreparedBranch as PreparedBranch
 
-TYPE_CHECKING = False
-if TYPE_CHECKING:
-    from quorate.sql.outbox.inbox import create_inbox as create_inbox
-    from quorate.sql.outbox.inbox import prune_inbox as prune_inbox
-    from quorate.sql.outbox.inbox import record_once as record_once
-    from quorate.sql.outbox.message import OutboxMessage as OutboxMessage
-    from quorate.sql.outbox.outbox import Outbox as Outbox
-    from quorate.sql.outbox.outbox import create_outbox as create_outbox
-    from quorate.sql.outbox.outbox import prune_outbox as prune_outbox
-    from quorate.sql.two_phase.coordinator import Coordinator as Coordinator
-    from quorate.sql.two_phase.errors import Aborted as Aborted
-    from quorate.sql.two_phase.errors import DatabaseUnsuitable as DatabaseUnsuitable
-    from quorate.sql.two_phase.errors import HeuristicMixed as HeuristicMixed
-    from quorate.sql.two_phase.errors import InDoubt as InDoubt
-    from quorate.sql.two_phase.errors import ParticipantError as ParticipantError
-    from quorate.sql.two_phase.file_directory import FileDirectory as FileDirectory
-    from quorate.sql.two_phase.file_directory import StagedFiles as StagedFiles
-    from quorate.sql.two_phase.global_transaction import (
-        GlobalTransaction as GlobalTransaction,
-    )
-    from quorate.sql.two_phase.participant import AsyncParticipant as AsyncParticipant
-    from quorate.sql.two_phase.participant import Participant as Participant
-    from quorate.sql.two_phase.recovery import Outcome as Outcome
-    from quorate.sql.two_phase.recovery import PreparedBranch as PreparedBranch
-
-_EXPORTS = {
-    "quorate.sql.outbox.inbox": ("create_inbox", "record_once", "prune_inbox"),
-    "quorate.sql.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
-    "quorate.sql.outbox.message": ("OutboxMessage",),
-    "quorate.sql.two_phase.coordinator": ("Coordinator",),
-    "quorate.sql.two_phase.errors": (
-        "Aborted",
-        "HeuristicMixed",
-        "InDoubt",
-        "DatabaseUnsuitable",
-        "ParticipantError",
-    ),
-    "quorate.sql.two_phase.recovery": ("Outcome", "PreparedBranch"),
-    "quorate.sql.two_phase.global_transaction": ("GlobalTransaction",),
-    "quorate.sql.two_phase.participant": ("Participant", "AsyncParticipant"),
-    "quorate.sql.two_phase.file_directory": ("FileDirectory", "StagedFiles"),
-}
-
-__all__ = [name for names in _EXPORTS.values() for name in names]
-
-if not TYPE_CHECKING:  # otherwise type checkers would accept any name
-    __getattr__, __dir__ = lazy(__name__, _EXPORTS)
+__all__ = [name for name in dir() if not name.startswith("_")]

@@ -3,7 +3,7 @@
 import os
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from quorate._platform import shell
 from quorate._util.parameters import Argument, Option
@@ -12,11 +12,16 @@ from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.kernel.parameters import unquoted
 from quorate.workbench.listing import print_steps
-
-if TYPE_CHECKING:
-    from quorate.kernel import Trace
-    from quorate.workbench.traces.diagram_model import SpaceTime
-
+lazy from quorate.kernel import Trace
+lazy from quorate.kernel.process import messages_of
+lazy from quorate.workbench.explanation import explained_diagram
+lazy from quorate.workbench.explanation.drift import describe_drift
+lazy from quorate.workbench.trace_world import world_of
+lazy from quorate.workbench.traces import export, reader
+lazy from quorate.workbench.traces.diagram_model import SpaceTime
+lazy from quorate.workbench.traces.export import check_name
+lazy from quorate.workbench.traces.text_diagram import step_marks, text_diagram
+lazy from quorate.workbench.traces.text_explanation import explanation_text
 
 PROTOCOL_HELP = "A name from `quorate protocols`, 2pc, 3pc, or your own FILE.py."
 
@@ -39,8 +44,6 @@ MutantName = Annotated[
 def _trace_file(path: Path | None) -> Path | None:
     if path is None:
         return None
-    from quorate.workbench.traces.export import check_name
-
     # Fail now, not after hours of search, whose result would be lost.
     if path.is_dir() or not os.access(path if path.exists() else path.parent, os.W_OK):
         raise UsageError(
@@ -116,10 +119,6 @@ def print_diagram(
     If `detailed`, the fields of a message are shown even if they do not fit into its arrow.
     `hidden` names the messages, outputs and timers that are not drawn.
     """
-    from quorate.workbench.explanation import explained_diagram
-    from quorate.workbench.explanation.drift import describe_drift
-    from quorate.workbench.traces.text_diagram import text_diagram
-
     diagram = explained_diagram(trace)
     if drift := describe_drift(trace):
         print(f"{wrapped(drift)}\n")
@@ -136,8 +135,6 @@ def print_run(
     If `concise`, the steps are left out, because the diagram already shows the run. A run that
     ends in a loop keeps its steps, because only their list shows where the loop begins.
     """
-    from quorate.workbench.traces.text_diagram import step_marks
-
     diagram = print_diagram(trace, lines_max, detailed=concise)
     if not concise or trace.header.loop is not None:
         print()
@@ -150,8 +147,6 @@ def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
 
     Nothing is printed for a run that violates no property.
     """
-    from quorate.workbench.traces.text_explanation import explanation_text
-
     if diagram.explanation is not None:
         print(f"\n{explanation_text(diagram, width(), with_source)}")
 
@@ -171,11 +166,6 @@ def write_trace(trace: Trace, path: Path) -> None:
     Prints a warning if the format is meant for replaying, but the trace's messages could not be
     read back.
     """
-    from quorate.kernel.process import messages_of
-    from quorate.workbench.explanation import explained_diagram
-    from quorate.workbench.trace_world import world_of
-    from quorate.workbench.traces import export, reader
-
     processes = world_of(trace.header).processes
     export.write_trace(trace, processes, path, explained_diagram)
     if export.is_replayable(path):

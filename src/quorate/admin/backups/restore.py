@@ -49,6 +49,8 @@ from quorate.store.state.log_entry import new_origin
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in
+lazy from quorate.admin.credentials.pbft_rekey import OperatorFiles
+lazy from quorate.store.api.pbft.credentials import replica_group
 
 LOCK_WAIT_MIN_S = 60.0
 """The TTL that is assumed for locks that were acquired after the backup was taken."""
@@ -163,9 +165,6 @@ class ClusterRestore:
                 )
         self._operator = None
         if former.protocol == "pbft":
-            from quorate.admin.credentials.pbft_rekey import OperatorFiles  # only PBFT needs these
-            from quorate.store.api.pbft.credentials import replica_group
-
             replica_group(self.members)  # raises if there are too few
             self._operator = OperatorFiles(directory)
         if not os.access(directory, os.W_OK):

@@ -41,6 +41,7 @@ from quorate.store.transports.pbft.client_auth import ClientAuth
 from quorate.store.transports.pbft.config_fetch import fetch_config
 from quorate.store.transports.pbft.inspector import Inspector
 from quorate.store.transports.untrusted_status import reached_by_a_correct_one
+lazy from quorate.store.replication.pbft.state_tree import tree_of
 
 ANNOUNCE_S = 10.0
 """How long to wait for the other replicas to adopt a new configuration."""
@@ -111,8 +112,6 @@ class OperatorFiles:
         Replicas from before are then locked out like thieves of their keys, and running clients
         learn of the restore in the same way as of any other new epoch.
         """
-        from quorate.store.replication.pbft.state_tree import tree_of  # it loads the store
-
         with store.snapshot() as snapshot:
             digest = tree_of(*snapshot).digest.hex()
         configs = [

@@ -22,6 +22,8 @@ from quorate.store.transports.native.admin import (
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.pbft.config_fetch import fetch_config
 from quorate.store.transports.replica_status import ReplicaStatus
+lazy from quorate.store.transports.pbft.client_auth import ClientAuth
+lazy from quorate.store.transports.pbft.inspector import Inspector
 
 SCRUB_WAIT_S = 10.0
 """How long to wait for replicas to verify their files. Later findings appear in the next run."""
@@ -52,9 +54,6 @@ async def examine_replicas(target: ConnectionString, *, verifies: bool = True) -
 
 async def examine_pbft(target: ConnectionString) -> Examination:
     """Examine a PBFT cluster: submit one ordered request, and compare the replicas' results."""
-    from quorate.store.transports.pbft.client_auth import ClientAuth  # these load the protocol
-    from quorate.store.transports.pbft.inspector import Inspector
-
     endpoints = target.endpoints
     credentials = target.credentials
     try:

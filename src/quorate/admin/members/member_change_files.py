@@ -3,7 +3,6 @@
 import contextlib
 import errno
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -20,17 +19,13 @@ from quorate.store.config.files import (
     read_config,
     save_config,
 )
-
-if TYPE_CHECKING:
-    from quorate.store.config.certificates import Authority
+lazy from quorate.store.config.certificates import CA_KEY_FILE, Authority
 
 
 def authority_beside(template: Path) -> Authority | None:
     """Return the CA of `quorate init` if it is next to a member's file. Raises UsageError."""
     if read_config(template).tls is None:
         return None
-    from quorate.store.config.certificates import CA_KEY_FILE, Authority
-
     return Authority.load(template.parent) if (template.parent / CA_KEY_FILE).exists() else None
 
 

@@ -5,7 +5,6 @@ import re
 import secrets
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec.structs import replace
@@ -38,9 +37,8 @@ from quorate.store.config.files import (
     Tls,
     save_config,
 )
-
-if TYPE_CHECKING:
-    from quorate.store.config.certificates import Authority
+lazy from quorate.store.api.pbft.credentials import replica_group
+lazy from quorate.store.config.certificates import Authority, record_issued
 
 NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
 """The valid names of a replica or a cluster. They are also used as file names."""
@@ -71,8 +69,6 @@ class NewCluster(Redacted, msgspec.Struct):
         if self.operator_key:
             write_file(directory / OPERATOR_KEY_FILE, f"{self.operator_key}\n".encode())
         if secure:
-            from quorate.store.config.certificates import Authority  # needs the extra "server"
-
             ca = Authority.create(self.members.cluster)
             credentials = replace(connection.credentials, ca=(ca.fingerprint,))
             connection = replace(connection, credentials=credentials)
@@ -97,8 +93,6 @@ def with_keys(members: Members) -> NewCluster:
     if members.protocol != "pbft":
         secret = secrets.token_hex(KEY_BYTES)
         return NewCluster(members, [members.of(node, secret) for node in members.replicas])
-    from quorate.store.api.pbft.credentials import replica_group  # it loads the protocol
-
     replica_group(members)  # raises if there are too few
     secret_of = {node: new_private_key() for node in members.replicas}
     replicas = {
@@ -189,8 +183,6 @@ def save_connection(connection: ConnectionString, directory: Path) -> None:
 
 def save_certificate(config: Config, authority: Authority, directory: Path) -> Path:
     """Issue a replica's certificate, and return the file that has it. Raises OSError."""
-    from quorate.store.config.certificates import record_issued  # needs the extra "server"
-
     file = directory / f"{config.node}.pem"
     is_byzantine = config.protocol == "pbft"
     pem = authority.issue_replica(config.node, hosts_of(config), byzantine=is_byzantine)

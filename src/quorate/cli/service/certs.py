@@ -20,6 +20,9 @@ from quorate.store.config.connection_string import (
 )
 from quorate.store.config.files import CLUSTER_FILE, load_members, read_config
 from quorate.store.replication.audit_log import AuditEvent
+lazy from quorate.admin.credentials.rollout import Rollout
+lazy from quorate.store.config.certificates import Authority, Issued, read_issued, record_issued
+lazy from quorate.store.config.trust import CERTIFICATE_ERRORS, is_ca, read_certificates
 
 Directory = Annotated[Path, Option("--dir", help="The directory created by `quorate init`.")]
 Days = Annotated[int, Option(min=1, max=3650, help="Days until the certificate expires.")]
@@ -38,9 +41,6 @@ def renew_command(
 
     A running replica reloads the file within seconds, without dropping its connections.
     """
-    # Imported here, so that --help works without the `server` extra.
-    from quorate.store.config.certificates import Authority
-
     authority = Authority.load(directory)
     known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
     configs = [read_config(directory / f"{checked_name(node)}.toml") for node in nodes or known]
@@ -71,8 +71,6 @@ def issue_command(
     The command prints a connection string that uses the certificate. The PEM file also contains the
     private key. An existing file is replaced only if it has a certificate of the same user.
     """
-    from quorate.store.config.certificates import Authority
-
     authority = Authority.load(directory)
     members = load_members(directory / CLUSTER_FILE)
     if members.protocol == "pbft":
@@ -93,9 +91,6 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 
     The command reads only the cluster's directory, and does not contact the replicas.
     """
-    from quorate.admin.credentials.rollout import Rollout
-    from quorate.store.config.certificates import read_issued
-
     rollout = Rollout(directory, lambda: None, 0)
     config = rollout.configs()[0]
     trust = rollout.trust_of(config.node)
@@ -129,9 +124,6 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
 def _check_replaceable(file: Path, user: str) -> None:
     """Raise UsageError if a file has anything else than an earlier certificate of the user."""
     # The file may be the only copy of the CA's key, or the certificate of a replica.
-    from quorate.store.config.certificates import Issued
-    from quorate.store.config.trust import CERTIFICATE_ERRORS, is_ca, read_certificates
-
     with explain_os_errors(f"cannot write {file}"):
         if not (file.is_file() and file.stat().st_size):
             return
@@ -146,8 +138,6 @@ def _check_replaceable(file: Path, user: str) -> None:
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:
-    from quorate.store.config.certificates import read_issued, record_issued
-
     with explain_os_errors(f"cannot write to {directory}"):
         record_issued(directory, pem)
     issued = read_issued(directory)[-1]

@@ -1,7 +1,7 @@
 """`quorate import`: copies keys from a running etcd."""
 
 import asyncio
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from quorate._util.parameters import Argument, Option
 from quorate._util.progress_display import progress_on_stderr
@@ -14,9 +14,7 @@ from quorate.store.api.errors import ServiceError
 from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.kinds import find_target
-
-if TYPE_CHECKING:
-    from quorate.admin.backups.etcd_import import ImportReport
+lazy from quorate.admin.backups.etcd_import import EtcdImport, ImportReport
 
 INCOMPLETE = 1
 KEY_BYTES_SHOWN = 200
@@ -50,8 +48,6 @@ def import_command(
     if set(require_store(endpoints, may_create=True).endpoints) & set(etcd.endpoints):
         raise UsageError("the source and the target must differ; set the target with --endpoints")
     etcd.check_client()
-    from quorate.admin.backups.etcd_import import EtcdImport  # needs the extra
-
     target = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     copy = EtcdImport(etcd.url, target, overwrite=overwrite, timeout_s=timeout)
 

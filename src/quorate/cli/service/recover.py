@@ -3,7 +3,7 @@
 import asyncio
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from quorate._platform import shell
 from quorate._util import terminal
@@ -13,9 +13,8 @@ from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.cli.units import time_option
 from quorate.store.api.errors import RequestFailed
-
-if TYPE_CHECKING:
-    from quorate.admin.credentials.pbft_rekey import Rekeying
+lazy from quorate.admin.credentials import pbft_rekey
+lazy from quorate.admin.credentials.pbft_rekey import Rekeying
 
 
 def recover_command(
@@ -31,8 +30,6 @@ def recover_command(
     checkpoint as the others. Recover one replica at a time. Exits with 1 if another replica has not
     received the new keys.
     """
-    from quorate.admin.credentials import pbft_rekey
-
     files = pbft_rekey.OperatorFiles(directory)
     files.config_of(node)  # raises UsageError if there is none
     asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))
@@ -83,8 +80,6 @@ def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: Json = False) -
     This also writes the settings into each replica's file. Copy each file to its host, and restart
     all replicas.
     """
-    from quorate.admin.credentials import pbft_rekey
-
     files = pbft_rekey.OperatorFiles(directory)
     asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))
     files.sign()

@@ -5,7 +5,7 @@ import enum
 import subprocess
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
@@ -19,9 +19,10 @@ from quorate.errors import UsageError
 from quorate.store.api.errors import Unavailable
 from quorate.store.config.files import CONNECTION_FILE
 from quorate.store.replication.audit_log import AuditEvent
-
-if TYPE_CHECKING:
-    from quorate.admin.credentials.rollout import Rollout
+lazy from quorate.admin.credentials import revocation
+lazy from quorate.admin.credentials.directory_rebuild import rebuild
+lazy from quorate.admin.credentials.rollout import Rollout
+lazy from quorate.admin.credentials.rotation import Rotation
 
 TIMEOUT_S = 600.0
 STEPS = {
@@ -81,9 +82,6 @@ def rotate_command(
     Exits with 3 if a replica has not completed a step in time. Run the same command again to
     continue.
     """
-    # Imported here, so that --help works without the `server` extra.
-    from quorate.admin.credentials.rotation import Rotation
-
     ca, secret = Credential.CA in what, Credential.SECRET in what
     subject = " and ".join(["CA"] * ca + ["secret"] * secret)
     rotation = Rotation(
@@ -138,8 +136,6 @@ def revoke_command(
     Exits with 3 if a replica has not loaded its files in time. That replica then still accepts the
     revoked certificates.
     """
-    from quorate.admin.credentials import revocation
-
     if not (certificates or user or replica):
         raise UsageError("name a certificate file or an ID, or use --user or --replica")
 
@@ -185,8 +181,6 @@ def rebuild_command(
     new token, which replaces the lost one, runs --deploy, and waits until all replicas have loaded
     their files. The key of the CA cannot be rebuilt, so run `quorate rotate ca secret` next.
     """
-    from quorate.admin.credentials.directory_rebuild import rebuild
-
     rebuild(directory)
     connection = directory / CONNECTION_FILE
     try:
@@ -207,8 +201,6 @@ def rebuild_command(
 def _rollout(
     directory: Path, command: str | None, timeout_s: float, skip: list[str] | None
 ) -> Rollout:
-    from quorate.admin.credentials.rollout import Rollout
-
     def deploy() -> None:
         if command is None:
             terminal.warn(

@@ -12,6 +12,9 @@ from quorate.protocols import names
 from quorate.workbench import display
 from quorate.workbench.modelcheck.search import STATES_MAX
 from quorate.workbench.mutants import with_mutants
+lazy from quorate.cli.workbench.check_mutants import check_mutants
+lazy from quorate.cli.workbench.check_world import check_world, header_of
+lazy from quorate.cli.workbench.spec_mutants import check_spec_mutants
 
 MEMORY_MAX_BYTES = 4_000_000_000
 
@@ -102,8 +105,6 @@ def check_command(
         if not mutants:
             return check_spec_file(target, how, trace, json)
         reject_options({"--mutant": mutant, "--trace": trace}, "cannot be combined with --mutants")
-        from quorate.cli.workbench.spec_mutants import check_spec_mutants
-
         return check_spec_mutants(target, how, json)
 
     options: dict[str, Any] = {**limits, "reduce": reduce}
@@ -115,8 +116,6 @@ def check_command(
                 "with --mutant, --world, --set, --trace, --network, --crashes, --keep-going "
                 "or --symmetry"
             )
-        from quorate.cli.workbench.check_mutants import check_mutants
-
         return check_mutants((with_mutants(protocol),) if protocol else names(), options, json)
 
     if protocol is None:
@@ -127,6 +126,4 @@ def check_command(
         "keep_going": keep_going,
         "symmetry": symmetry,
     }
-    from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator
-
     return check_world(header_of(protocol, world, mutant, given), options, trace, json)

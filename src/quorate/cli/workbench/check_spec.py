@@ -10,6 +10,9 @@ from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
 from quorate.workbench.spec import Spec, broken_property
+lazy from quorate.workbench.modelcheck.specs.checker import check_spec
+lazy from quorate.workbench.modelcheck.specs.result import print_spec_result
+lazy from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -54,11 +57,6 @@ def check_spec_file(
 
     Returns the exit code: 0 if all properties hold, 1 if one is violated, and 2 if that is unknown.
     """
-    # Imported here, because they load numpy.
-    from quorate.workbench.modelcheck.specs.checker import check_spec
-    from quorate.workbench.modelcheck.specs.result import print_spec_result
-    from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
-
     if trace is not None:
         check_spec_trace_name(trace)
     state = target.state()

@@ -13,6 +13,7 @@ from quorate.protocols import build_world, worlds_of
 from quorate.workbench import display
 from quorate.workbench.studies.flp import adversary, trilemma
 from quorate.workbench.studies.flp.trilemma import STATES_MAX
+lazy from quorate.workbench.studies.flp import point_of_no_return
 
 ONE = "this one"
 STAGES = 30
@@ -117,8 +118,6 @@ def _point_of_no_return(
     trace: Path | None,
     json: bool,
 ) -> int:
-    from quorate.workbench.studies.flp import point_of_no_return  # needs the extra `lab`
-
     if ONE not in worlds:
         raise UsageError(
             "--point-of-no-return requires a single world; use --set instead of --inputs"

@@ -33,6 +33,8 @@ from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.sim.shrinker import Shrunk, shrink
 from quorate.workbench.trace_world import world_of
+lazy from quorate.cli.workbench.check_world import print_counterexample
+lazy from quorate.workbench.modelcheck import Status, Verdict
 
 IMPORT_TIMEOUT_S = 30.0
 POLL_S = 0.5
@@ -235,10 +237,6 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
     elif shrunk is not None:
         print_shrunk(shrunk, path)
     elif trace.header.executor == "check":
-        # Imported here because these load the checker, which a failed simulation does not need.
-        from quorate.cli.workbench.check_world import print_counterexample
-        from quorate.workbench.modelcheck import Status, Verdict
-
         kinds = {prop.name: prop.kind for prop in world_of(trace.header).properties}
         name = str(grade.violated)
         verdict = Verdict(name, kinds.get(name, Kind.ALWAYS).value, Status.VIOLATED, trace=trace)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from json import loads
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -19,9 +19,7 @@ from quorate.errors import UsageError
 from quorate.protocols import configured
 from quorate.workbench import display, listing
 from quorate.workbench.modelcheck.specs.steps import changes
-
-if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.trace_validation import Validation
+lazy from quorate.workbench.modelcheck.specs.trace_validation import Validation, validate_log
 
 MOVES_SHOWN = 5
 CHARACTERS_SHOWN = 100  # for each variable
@@ -45,10 +43,6 @@ def follow_log(
         raise UsageError(
             f"--model must be a file with a specification (quorate.workbench.spec), got {target}"
         )
-    from quorate.workbench.modelcheck.specs.trace_validation import (
-        validate_log,  # which loads numpy
-    )
-
     given = display.parse_settings(settings)
     state: Any = configured(spec, given)  # type: ignore[arg-type]
     lines = _read(log)  # read only once, because the file may be a pipe

@@ -19,6 +19,7 @@ from quorate.workbench.playground.server import PlaygroundServer
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import open_trace
 from quorate.workbench.traces.reader import read_header
+lazy from quorate.workbench.studies.lecture import find_claim
 
 PORT = 7300
 """The default port. It is fixed, so that links to runs stay valid after a restart."""
@@ -129,9 +130,6 @@ def _run_of_trace(path: Path, imports: list[str]) -> Playthrough:
 
 
 def _run_of_claim(claim: str) -> Playthrough:
-    # Imported late: the lecture needs numpy and scipy, which the playground can do without.
-    from quorate.workbench.studies.lecture import find_claim
-
     name, _, number = claim.partition(":")
     traced = [
         (finding.trace, finding.title) for finding in find_claim(name).findings() if finding.trace

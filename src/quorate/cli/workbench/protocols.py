@@ -23,6 +23,7 @@ from quorate.workbench.studies.cost import expected
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.text_diagram import text_diagram
+lazy from quorate.workbench.studies.lecture import claims
 
 
 def protocols(json: Json = False) -> None:
@@ -38,9 +39,6 @@ def protocols(json: Json = False) -> None:
 
 
 def _listed(protocol: Protocol, family: str) -> dict[str, Any]:
-    # Imported here because it takes a while to load, and no other command in this file needs it.
-    from quorate.workbench.studies.lecture import claims
-
     sections = [claim.section for claim in claims() if protocol.name in claim.protocols]
     return {
         "name": protocol.name,

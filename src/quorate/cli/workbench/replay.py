@@ -23,6 +23,8 @@ from quorate.workbench.traces.reader import is_spec_trace, read_header
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
 from quorate.workbench.traces.text_explanation import step_text
+lazy from quorate.cli.workbench.log_validation import follow_log
+lazy from quorate.cli.workbench.replay_spec import replay_spec_file
 
 STEPS_SHOWN = 60
 LINES_DRAWN = 40
@@ -81,15 +83,11 @@ def replay_command(
                 "--model requires exactly one log, in chronological order, and cannot be "
                 "combined with --trace"
             )
-        from quorate.cli.workbench.log_validation import follow_log  # which loads numpy
-
         return follow_log(traces[0], model, settings, unlogged, everything, json)
     if settings or unlogged:
         raise UsageError("--set and --unlogged require --model")
 
     if len(traces) == 1 and is_spec_trace(traces[0]):
-        from quorate.cli.workbench.replay_spec import replay_spec_file  # which loads numpy
-
         return replay_spec_file(traces[0], imports, written, json)
 
     headers = [read_header(path) for path in traces]

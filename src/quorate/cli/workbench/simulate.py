@@ -27,6 +27,9 @@ from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.sim.walk_schedulers import guess_roles
 from quorate.workbench.studies.mutant_search import find_all, searches
+lazy from quorate.cli.workbench.simulate_spec import simulate_spec_file
+lazy from quorate.cli.workbench.spec_mutants import simulate_spec_mutants
+lazy from quorate.workbench.modelcheck.specs.walks import STEPS_MAX
 
 SEEDS = 100
 STEPS_SHOWN = 20
@@ -206,11 +209,6 @@ def _walks(
     trace: Path | None,
     json: bool,
 ) -> int:
-    # Imported here, because they load numpy.
-    from quorate.cli.workbench.simulate_spec import simulate_spec_file
-    from quorate.cli.workbench.spec_mutants import simulate_spec_mutants
-    from quorate.workbench.modelcheck.specs.walks import STEPS_MAX
-
     if not mutants:
         return simulate_spec_file(target, seeds, steps_max, shrinking, trace, json)
     reject_options(

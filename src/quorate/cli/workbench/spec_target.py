@@ -3,16 +3,15 @@
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.protocols import configured, load_module, unknown
 from quorate.workbench.spec import Spec, broken_property
-
-if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import SpecVerdict
-    from quorate.workbench.modelcheck.specs.steps import Step
+lazy from quorate.workbench.modelcheck.specs.result import SpecVerdict
+lazy from quorate.workbench.modelcheck.specs.steps import Step
+lazy from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
 
 
 class SpecTarget:
@@ -64,8 +63,6 @@ class SpecTarget:
 
         If there are no steps to write, this prints a warning instead.
         """
-        from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
-
         steps = violation.steps if violation else run
         if not steps:
             return terminal.warn(

@@ -12,9 +12,7 @@ from django.utils.functional import SimpleLazyObject
 
 from quorate.client.blocking.client import Client
 from quorate.contrib.django.conf import create_client, create_coordinator
-
-if TYPE_CHECKING:
-    from quorate.sql.two_phase.coordinator import Coordinator
+lazy from quorate.sql.two_phase.coordinator import Coordinator
 
 __all__ = ["client", "coordinator"]
 

@@ -7,7 +7,7 @@ import os
 import re
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
@@ -21,10 +21,7 @@ from quorate.recipes.keys.core import TEST_STORE_VARIABLE
 from quorate.store.config.default_folder import check_default_folder
 from quorate.store.config.location import default_location, locate
 from quorate.store.transports.namespaces import NAMESPACE_VARIABLE
-
-if TYPE_CHECKING:
-    from quorate.sql.two_phase.coordinator import Coordinator
-
+lazy from quorate.sql.two_phase.coordinator import Coordinator
 
 _GUESSED_STORE_SETTING = re.compile(
     r"QUORATE_(\w+_)?(UR[LI]|DSN|STORE|ENDPOINT|HOST|SERVER|CONNECTION(_STRING)?|LOCATION|DB)S?"

@@ -6,7 +6,7 @@ import functools
 import logging
 import math
 from collections.abc import AsyncIterator, Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate._util import clock
 from quorate._util.backoff import Backoff
@@ -18,9 +18,7 @@ from quorate.store.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
 from quorate.store.api.items import Item
 from quorate.store.api.key_layout import BATCHES_FOLDER, GROUPS_PREFIX, VIEW_MARKER
 from quorate.store.api.messages import Comparison, Put, Relation, Target, Txn
-
-if TYPE_CHECKING:
-    from quorate.recipes.codec import Codec
+lazy from quorate.recipes.codec import Codec, unannotated
 
 log = logging.getLogger("quorate")
 
@@ -69,8 +67,6 @@ def decode_infos(items: Iterable[Item]) -> list[Any]:
 
 @functools.cache
 def _info_codec() -> Codec:
-    from quorate.recipes.codec import Codec, unannotated  # most programs never load the codec
-
     return Codec(unannotated(), "info")
 
 

@@ -10,7 +10,6 @@ import functools
 import os
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from quorate._util import clock
 from quorate._util.tasks import TaskSet
@@ -19,9 +18,7 @@ from quorate.store.api.errors import ServiceError
 from quorate.store.health.heartbeat import DIRECTORY_VARIABLE, HeartbeatFile
 from quorate.store.health.problems import HealthReason
 from quorate.store.health.registry import STALL_S
-
-if TYPE_CHECKING:
-    from quorate.recipes.jobs.worker import Worker
+lazy from quorate.recipes.jobs.worker import Worker
 
 INTERVAL_S = 1.0
 PROBE_AFTER_S = 4.0

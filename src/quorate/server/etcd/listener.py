@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from quorate.runtime.event_loop import listen
 from quorate.server.auth import Principal
@@ -13,9 +12,7 @@ from quorate.server.etcd.http2 import PREFACE, GrpcSession
 from quorate.server.etcd.interfaces import Api
 from quorate.server.etcd.json_gateway import JsonSession
 from quorate.store.config.addresses import Address
-
-if TYPE_CHECKING:
-    from quorate.server.tls import ReplicaTls
+lazy from quorate.server.tls import ReplicaTls
 
 DRAIN_S = 2.0
 """How long a replica that is shutting down waits for its clients' calls to finish."""

@@ -55,17 +55,5 @@ Start with `decision_log` and `commit`, then read `recovery` and `garbage_collec
 - `dialects` has the SQL for PostgreSQL, MariaDB and MySQL.
 """
 
-from quorate._util.exports import lazy
-
-TYPE_CHECKING = False
-if TYPE_CHECKING:
-    from quorate.sql.two_phase.databases import check_database as check_database
-    from quorate.sql.two_phase.requirements import Problem as Problem
-
-_EXPORTS = {
-    "quorate.sql.two_phase.databases": ("check_database",),
-    "quorate.sql.two_phase.requirements": ("Problem",),
-}
-
-if not TYPE_CHECKING:
-    __getattr__, __dir__ = lazy(__name__, _EXPORTS)
+lazy from quorate.sql.two_phase.databases import check_database as check_database
+lazy from quorate.sql.two_phase.requirements import Problem as Problem

@@ -30,16 +30,13 @@ ServiceError
 
 import enum
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING
 
 from quorate._util.escaping import escaped
 from quorate._util.exports import exported_by
 from quorate.errors import InvalidValue, QuorateError, UsageError
+lazy from quorate.store.api.results import WriteResult
 
-if TYPE_CHECKING:
-    from quorate.store.api.results import WriteResult
-
-    Resolver = Callable[[float | None], Awaitable[WriteResult | None]]
+type Resolver = Callable[[float | None], Awaitable[WriteResult | None]]
 
 
 @exported_by("quorate")

@@ -47,6 +47,7 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any, Literal
+lazy import tomllib
 
 import msgspec
 
@@ -415,8 +416,6 @@ def load_members(path: Path) -> Members:
 def _read[ConfigT: Members](
     path: Path | None, cls: type[ConfigT], environ: Mapping[str, str] | None = None
 ) -> ConfigT:
-    import tomllib  # most clients read no TOML
-
     with explain_os_errors(f"cannot read {path}"):
         content = read_file(path) if path else b""
     try:

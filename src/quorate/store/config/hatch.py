@@ -3,6 +3,7 @@
 import contextlib
 import os
 from pathlib import Path
+lazy import tomllib
 
 from quorate.store.config.default_folder import NAME
 
@@ -35,8 +36,6 @@ def hide_from_hatch(folder: Path) -> str:
 
 def _ignore_file_of_hatch(start: Path) -> Path | None:
     """Return the `.gitignore` that hatch reads, if it builds the project around a directory."""
-    import tomllib
-
     chain = [start, *start.parents]
     project = next((each for each in chain if os.path.isfile(each / "pyproject.toml")), None)
     backend = None

@@ -21,6 +21,7 @@ from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
 from quorate.workbench.sim.walk_schedulers import SCHEDULERS, WAVES, Schedulers, take_walk
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import build_diagram
+lazy from quorate.workbench.modelcheck import Status, check
 
 STEPS_MAX = 100_000
 """The most steps of one simulated run. The catalogue's protocols need a few thousand."""
@@ -305,9 +306,6 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
     liveness: bool = False
 
     def grade(self, file: str) -> Grade:
-        # Imported here because the checker needs numpy, which listing and starting labs do not.
-        from quorate.workbench.modelcheck import Status, check
-
         progress = without_faults(file)
         if not progress.mark.passes:
             return progress

@@ -6,6 +6,9 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
+lazy import matplotlib as mpl
+lazy from matplotlib.figure import Figure
+
 from quorate.errors import UsageError
 
 
@@ -34,9 +37,6 @@ def log_log(path: Path, x_label: str, y_label: str) -> Iterator[Any]:
 @contextmanager
 def picture(path: Path, inches: tuple[float, float]) -> Iterator[Any]:
     """Yield a figure to draw on, and then save it in the format that `path`'s suffix names."""
-    import matplotlib as mpl
-    from matplotlib.figure import Figure
-
     figure = Figure(figsize=inches, layout="constrained")
     yield figure
     with mpl.rc_context({"svg.hashsalt": "quorate", "svg.fonttype": "none"}):

@@ -1,11 +1,10 @@
 """Removes Quorate's frames from the traceback of an error in a command or a read function."""
 
+lazy from quorate.recipes.objects.calls.instance import TemporaryInstance
+
 
 def shorten_traceback(error: BaseException) -> None:
     """Let a traceback begin in the user's function. Errors from elsewhere keep all their frames."""
-    # The client imports this module, but loads the codec only when it opens an object.
-    from quorate.recipes.objects.calls.instance import TemporaryInstance
-
     entry = error.__traceback__
     while entry is not None and entry.tb_frame.f_code is not TemporaryInstance.run.__code__:
         entry = entry.tb_next

@@ -3,6 +3,7 @@
 import os
 import re
 from pathlib import Path
+lazy import difflib
 
 from quorate._platform import shell
 from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
@@ -119,6 +120,4 @@ def _is_misspelled_connection_file(path: Path) -> bool:
     """Return whether a connection file with nearly the same name is next to a path."""
     if not os.path.isfile(path.parent / CONNECTION_FILE):
         return False
-    import difflib
-
     return bool(difflib.get_close_matches(path.name, [CONNECTION_FILE], cutoff=0.7))

@@ -9,7 +9,7 @@ JACM 32(2) 1985.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -32,10 +32,9 @@ from quorate.workbench import display
 from quorate.workbench.modelcheck.local_state import LocalState, RawMove
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
-
-if TYPE_CHECKING:  # these need the extra `lab`, which the help of a command must not
-    from quorate.workbench.modelcheck.liveness.fairness import FairRuns
-    from quorate.workbench.modelcheck.liveness.scc import Lasso
+lazy from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
+lazy from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore, explore_folded
+lazy from quorate.workbench.modelcheck.liveness.scc import Lasso
 
 STATES_MAX = 500_000
 DISAGREES = "nodes disagree"
@@ -183,9 +182,6 @@ class _Stopping(Model):
 def _explored(
     world: World, network: Network, states_max: int, progress: Progress | None
 ) -> Iterator[FairRuns]:
-    from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
-    from quorate.workbench.modelcheck.liveness.fairness import explore, explore_folded
-
     world = msgspec.structs.replace(world, delivers=True)  # the theorem needs no lost message
     model = Model(world, network, 0)
     if ballots_grow(model):
@@ -235,8 +231,6 @@ class _Search:
 
         The kinds are disagreement, blocking after a crash, and never deciding.
         """
-        from quorate.workbench.modelcheck.liveness.scc import Lasso
-
         if self._disagree.any():
             first = int(self._disagree.argmax())
             stem = tuple(self._runs.graph.path(first)[1])

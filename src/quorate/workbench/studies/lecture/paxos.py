@@ -20,6 +20,7 @@ from quorate.workbench.studies.lecture.evidence import checked, crash, gives_up,
 from quorate.workbench.studies.lecture.state_machines import replicated_states
 from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep, traced_run
 from quorate.workbench.traces.cost import measure
+lazy from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 
 LAMPORT = "Lamport, Paxos Made Simple, 2001, section 2.2"
 
@@ -179,8 +180,6 @@ def _each_loss() -> Finding:
 
 def _point_of_no_return() -> Finding:
     """Find the kinds of step in Paxos after which only one decision is possible."""
-    from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return  # needs numpy
-
     header = Header(protocol="paxos", world="late", executor="check")
     (point,) = points_of_no_return(build_world("paxos", "late"), header=header).points
     return Finding(
