@@ -180,7 +180,8 @@ def with_strategy(
     others, same = (tuple(n for n in group if n not in mine) for group in (names, alike))
     cls = _mixed(strategy, type(process), others, hosted, same)
     fields = {name: getattr(process, name) for name in process.__struct_fields__}
-    return cls(**fields | {"twin": process if strategy.doubled else None})
+    fields["twin"] = process if strategy.doubled else None
+    return cls(**fields)
 
 
 def is_faithful(actor: Actor) -> bool:

@@ -183,7 +183,7 @@ class Simulation:
         if kind >= CALL:
             node()
         elif kind == FIRE and (later := node.postponed(what, number)) is not None:
-            heappush(self.queue.heap, (*later, FIRE, node, what))
+            heappush(self.queue.heap, (later[0], later[1], FIRE, node, what))
         elif node.up and not node.awake:
             node.backlog.append(entry)
         elif kind == DELIVER:

@@ -134,8 +134,7 @@ class EtcdKeys:
     async def _run(
         self, txn: schema.TxnRequest, deadline: float, is_repeatable: bool, reports_loss: bool
     ) -> schema.TxnResponse:
-        response: schema.TxnResponse
-        response = await self.call(
+        response: schema.TxnResponse = await self.call(
             Method.TXN, txn, deadline, is_repeatable=is_repeatable, reports_loss=reports_loss
         )
         return response

@@ -64,7 +64,7 @@ def comparison(compare: messages.Comparison) -> schema.Compare:
             raise Unsupported("etcd cannot compare a value with >=; use > or ==")
         operand -= 1
     target, field = _TARGETS[compare.target]
-    fields = span(compare.key, compare.end) | {field: operand}
+    fields: dict[str, Any] = span(compare.key, compare.end) | {field: operand}
     return schema.Compare(result=_RESULTS[compare.relation], target=target, **fields)
 
 

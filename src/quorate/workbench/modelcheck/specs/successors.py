@@ -388,7 +388,7 @@ class Successors:
         inside = self._within.of(self.rows(moves.after)) == 1
         self._learn()
         self.beyond = np.flatnonzero(~inside)
-        return Moves(*(array.compress(inside, axis=-1) for array in moves))
+        return Moves._make(array.compress(inside, axis=-1) for array in moves)
 
     def check_overflow(self) -> None:
         """Raise ColumnOverflow if the row layout has no room for a new column or value."""
