@@ -226,6 +226,7 @@ NIGHTLY = {
         campaign("seeded_locks fenced_writes [0 500]"),
         campaign("seeded_locks readers_and_writers [0 500]"),
     ),
+    "signals": Part("the blocking client. ARGS: signals", campaign("signals [10000]")),
     "shards": Part(
         "sharded jobs, or a fence. ARGS: the first seed, and the end",
         campaign("seeded_shards [0 500]"),

@@ -6,12 +6,16 @@ which Python looks for signals after that call, on every run and at any speed.
 
 import ctypes
 import functools
+import json
 import signal
+import subprocess
+import sys
 import threading
 
 import pytest
 
 from support.interrupts import TimeLimit, interrupt_everywhere, raise_time_limit
+from support.paths import TESTS
 
 send_signal = functools.partial(ctypes.CDLL(None)["raise"], signal.SIGUSR1)
 
@@ -74,3 +78,12 @@ def test_the_model_tells_the_same_two_cases_apart():
             leaks += mutex.locked()
             mutex = threading.Lock()
         assert leaks == expected
+
+
+@pytest.mark.slow
+def test_real_signals_leave_no_lock_held_and_no_thread_waiting():
+    """This is a short form of `make nightly PART=signals`, which sends 10,000 signals."""
+    command = [sys.executable, "-m", "campaigns.signals", "300"]
+    ran = subprocess.run(command, cwd=TESTS, capture_output=True, text=True)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+    assert json.loads(ran.stdout)["counts"].keys() >= {"lock", "fenced write", "call"}
