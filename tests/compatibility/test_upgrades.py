@@ -9,6 +9,7 @@ import itertools
 import json
 import os
 import re
+import subprocess
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
@@ -27,7 +28,7 @@ from support.compatibility.next_release import (
     Release,
     build_next_release,
 )
-from support.paths import TESTS
+from support.paths import SUPPORT, TESTS
 from support.servers.server import Database
 from support.waiting import wait_until
 
@@ -291,3 +292,34 @@ def test_the_shape_of_a_format_has_the_additions_of_the_next_release(new: Releas
     )
     changed = shapes.differences(shapes.current_shape(), json.loads(new.run("-c", script).stdout))
     assert set(changed) == {*ADDITIONS, "Increment.key"}
+
+
+def test_workers_of_both_releases_share_an_object_a_state_machine_and_jobs(old, tmp_path):
+    """The old worker creates the store, and each worker then repeats the other's last order with
+    its idempotency key. So two orders are stored, while the machine counts all four lines. Neither
+    may see a changed class or job, even if the two run on different versions of Python."""
+    store = tmp_path / "store"
+    new = Release(quorate.__version__, path=Path(quorate.__file__).parents[1])
+
+    def start(release):
+        command = [release.python, "-P", SUPPORT / "compatibility/worker.py", store]
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
+        return stack.enter_context(subprocess.Popen(command, env=release.environment(), **pipes))
+
+    def ask(worker, order=""):
+        print(order, file=worker.stdin, flush=True)
+        while "created a new, empty store" in (line := worker.stdout.readline()):
+            pass
+        assert line.startswith("{"), f"the worker warns: {line}"
+        return json.loads(line)
+
+    with contextlib.ExitStack() as stack:
+        stack.callback((store / SOCKET).unlink, missing_ok=True)
+        first = start(old)
+        assert ask(first, "a")["names"] == ["a"]
+        second = start(new)
+        for worker, order in (second, "a"), (second, "b"), (first, "b"):
+            ask(worker, order)
+        wait_until(lambda: ask(first)["shards"] == ask(second)["shards"] == 1)
+        expected = {"names": ["a", "b"], "total": 4, "shards": 1, "problems": []}
+        assert ask(first) == ask(second) == expected
