@@ -26,7 +26,7 @@ from support.paths import ROOT
 from support.waiting import wait_until
 
 REPLICAS = "n1", "n2", "n3"
-BASE_IMAGE = "python:3.13-slim"
+BASE_IMAGE = "python:3.15-slim"
 PROBES = 30
 PROBE_TIMEOUT_S = 5
 """As in deploy/kubernetes.yaml."""
@@ -57,7 +57,7 @@ class Deployment:
         self.connection = ""
 
     def build(self) -> None:
-        """Build the image. Its base is Debian's Python, whose pip finds the wheels in a folder."""
+        """Build the image. The pip of its base image finds the wheels in a folder."""
         work = self.machine.work
         for name in ("src", "deploy", "requirements"):
             shutil.copytree(ROOT / name, work / "source" / name)
@@ -67,7 +67,8 @@ class Deployment:
         shutil.copy(work / "campaign" / "compose.override.yaml", work / "source" / "deploy")
         shutil.copytree(FOLDER / "wheels", work / "wheels")
         shutil.copy(FOLDER / "base.tar", work)
-        variables = "ENV PATH=/usr/sbin:/usr/bin PIP_NO_INDEX=1 PIP_FIND_LINKS=/wheels"
+        path = "/usr/local/bin:/usr/sbin:/usr/bin"
+        variables = f"ENV PATH={path} PIP_NO_INDEX=1 PIP_FIND_LINKS=/wheels"
         self.run("chmod -R a+rX /work/{campaign,wheels}; tar -rf /work/base.tar -C /work wheels")
         self.run(f"docker import --change '{variables}' /work/base.tar {BASE_IMAGE}")
         self.build_image()
