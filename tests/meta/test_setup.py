@@ -65,6 +65,20 @@ def test_the_site_is_built_without_the_servers_and_packages_of_the_tests(clone: 
     assert "\nplaywright==" not in (ROOT / "requirements/docs.lock").read_text()
 
 
+def test_an_older_python_is_told_where_to_get_the_right_one(clone):
+    """The stand-in is this Python, except that it gives its version as 3.14."""
+    older = clone.parent / "python3.14"
+    pretend = "import sys; sys.version_info = (3, 14, 8)"
+    older.write_text(f'#!/bin/sh\nexec "{sys.executable}" -c "{pretend}; $2"\n')
+    older.chmod(0o755)
+    shutil.rmtree(clone / ".venv")
+    command, environment = ["bash", clone / "scripts/setup"], os.environ | {"PYTHON": str(older)}
+    done = subprocess.run(command, env=environment, capture_output=True, text=True)
+    assert done.returncode == 1
+    assert f"uv python install {(ROOT / '.python-version').read_text()}" in done.stderr
+    assert not (clone / ".venv").exists()
+
+
 def test_a_renamed_clone_gets_a_new_environment(clone: Path) -> None:
     renamed = clone.rename(clone.with_name("new name"))
     assert "requirements/test.lock" in set_up(renamed, "test")
