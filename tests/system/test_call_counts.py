@@ -27,9 +27,9 @@ PINNED = {
     ("lock", 1): 3_086,
     ("lock", 64): 618,
 }
-"""The calls for each operation under Python 3.11, by operation and number of callers."""
+"""The calls for each operation, by operation and number of callers."""
 ABOVE = 1.05
-BELOW = 0.8  # later versions of Python make fewer calls, because they inline comprehensions
+BELOW = 0.8  # a large gain must be pinned, or it could be lost again unnoticed
 
 
 @pytest.fixture(autouse=True)
