@@ -29,10 +29,14 @@ def is_inside() -> bool:
     return has_variable or any(map(os.path.exists, CONTAINER_FILES))
 
 
+def is_attended() -> bool:
+    """Return whether this program has a terminal, or runs in a notebook."""
+    return any(map(os.isatty, (0, 1, 2))) or "ipykernel" in sys.modules
+
+
 def is_deployed() -> bool:
     """Return whether this program is what a container was started for, with nobody attending."""
-    is_attended = any(map(os.isatty, (0, 1, 2))) or "ipykernel" in sys.modules  # a notebook
-    if is_attended or os.environ.get("container") == "":  # noqa: SIM112
+    if is_attended() or os.environ.get("container") == "":  # noqa: SIM112
         return False
     return any(name in os.environ for name in PLATFORM_VARIABLES) or _is_first_program()
 

@@ -235,7 +235,7 @@ def test_the_default_folder_stays_where_the_client_was_created(
     variable: str | None,
 ) -> None:
     """The program changes its directory before the first call. A client that it creates afterwards
-    belongs to the new directory, and $QUORATE is still read at first use."""
+    starts from the new directory, and $QUORATE is still read at first use."""
     monkeypatch.delenv("QUORATE", raising=False)
     monkeypatch.chdir(folder.parent)
     with Client(timeout=HANG_S) as client:
@@ -246,7 +246,7 @@ def test_the_default_folder_stays_where_the_client_was_created(
         client.put("a", "1")
     assert list(folder.iterdir()) == []
     assert str(folder.parent / (variable or ".quorate")) in capsys.readouterr().err
-    assert str(folder) in repr(Client())
+    assert str(folder / variable if variable else folder.parent / ".quorate") in repr(Client())
 
 
 def test_a_lost_lock_names_the_blocked_event_loop_but_not_a_closed_client(endpoints: str) -> None:

@@ -1,10 +1,10 @@
 """A program gets its first default store wherever it is tried, and no second one by accident."""
 
+import contextlib
 import os
 import shlex
 import subprocess
 import sys
-import sysconfig
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -34,80 +34,188 @@ def create(root: Path, names: str) -> None:
         (root / name).touch()
 
 
-def run_as(script: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(sys.modules, "__main__", SimpleNamespace(__file__=str(script)))
-    monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
-
-
 @pytest.mark.parametrize(
-    ("script", "others", "is_rejected"),
+    ("start", "others", "top"),
     [
-        ("shop/app.py", "shop/.quorate/", True),
-        ("shop/bin/app.py", "shop/.quorate/ shop/pyproject.toml", True),
-        ("home/shop/a/b/app.py", "home/shop/.quorate/ home/shop/.git/", True),
-        ("shop/shop/app.py", "shop/.quorate/ shop/shop/__init__.py", True),
-        ("shop/app.py", "", False),  # the first start
-        ("shop/app.py", "shop/.quorate/ elsewhere/.quorate/", False),
-        ("elsewhere/app.py", ".quorate/ pyproject.toml", False),  # it runs in its own directory
-        ("shop/app.py", ".quorate/ .git/ shop/pyproject.toml", False),  # outside its project
-        ("downloads/app.py", ".quorate/", False),  # it has no project
-        ("home/app.py", "home/.quorate/", False),
-        ("home/bin/app.py", "home/.quorate/ home/.git/", False),
-        ("shop/.venv/bin/uvicorn", "shop/.quorate/ shop/.git/", False),
-        ("shop/.venv/site-packages/uvicorn/__main__.py", "shop/.quorate/ shop/.git/", False),
+        ("shop/jobs", "", "shop/jobs"),
+        ("shop/jobs", "shop/pyproject.toml", "shop"),
+        ("shop/jobs", "shop/.git/", "shop"),
+        ("shop/jobs", "shop/.git", "shop"),  # a worktree
+        ("shop/jobs", "shop/.quorate/", "shop"),
+        ("shop/jobs", "shop/.quorate/ shop/jobs/.quorate/", "shop/jobs"),
+        ("shop/jobs", "shop/.quorate/ shop/jobs/pyproject.toml", "shop/jobs"),
+        ("home/shop", "home/.quorate/ home/.git/", "home/shop"),
+        ("home", "home/.quorate/", "home"),
+        ("tmp/trial", "tmp/.quorate/", "tmp/trial"),
+        ("tmp", "tmp/.quorate/ .git/", "tmp"),
     ],
 )
-def test_a_store_is_not_created_if_the_program_has_one(
-    root: Path, monkeypatch: pytest.MonkeyPatch, script: str, others: str, is_rejected: bool
+def test_the_store_is_at_the_top_of_the_project(
+    root: Path, start: str, others: str, top: str
 ) -> None:
-    """cron or an IDE starts a script in another directory than its owner does."""
-    create(root, f"{script} {others}")
-    run_as(root / script, monkeypatch)
-    paths = sysconfig.get_paths() | {"scripts": str(root / "shop/.venv/bin")}
-    monkeypatch.setattr(sysconfig, "get_path", paths.get)
-    if not is_rejected:
-        return check_default_folder()
-    with Client() as unused, pytest.raises(UsageError, match=r"QUORATE.*shop/\.quorate.*mkdir"):
-        unused.get("key")
-    assert not os.listdir()
+    """A folder in the directory itself always wins, so that each existing store keeps opening."""
+    create(root, f"tmp/ {start}/ {others}")
+    (root / "tmp").chmod(0o1777)
+    assert default_folder.default_folder(str(root / start)) == str(root / top / ".quorate")
+
+
+PROGRAM = """
+import multiprocessing, os, subprocess, sys, quorate
+from quorate.store.config.default_folder import check_default_folder, default_folder
+
+try:
+    check_default_folder()  # as at the first call, which would also start a server
+    print(default_folder(), flush=True)
+except quorate.UsageError as error:
+    print("rejected" if "QUORATE" in str(error) else error, flush=True)
+
+if __name__ == "__main__" and sys.argv[1:]:
+    how, directory = sys.argv[1:]
+    os.makedirs(default_folder(), exist_ok=True)
+    os.chdir(directory)
+    if how == "subprocess":
+        subprocess.run([sys.executable, __file__])
+    else:
+        child = multiprocessing.get_context(how).Process()
+        child.start()
+        child.join()
+else:
+    os._exit(0)  # before uvicorn looks for the application
+"""
+NOTEBOOK = """
+import sys
+sys.modules["ipykernel"] = sys
+exec(open(sys.argv.pop()).read())
+"""
+STORE = "home/shop/.quorate/"
+# The program is in home/shop/jobs/sell.py, and in home/shop, which has a pyproject.toml.
+# Each row has the directory, the arguments of python, other files, and the store's directory.
+LAUNCHES = {
+    "a shell": ("home/shop", "jobs/sell.py", "terminal", "home/shop"),
+    "a subdirectory": ("home/shop/jobs", "sell.py", f"terminal {STORE}", "home/shop"),
+    "a first try from home": ("home", "shop/jobs/sell.py", "terminal", "home"),
+    "a first try elsewhere": ("elsewhere", "{sell}", "", "elsewhere"),
+    "a second store": ("elsewhere", "{sell}", f"terminal {STORE}", None),
+    "a store on purpose": ("elsewhere", "{sell}", f"{STORE} elsewhere/.quorate/", "elsewhere"),
+    "python -m": ("home/shop", "-m jobs.sell", "", "home/shop"),
+    "python -m elsewhere": ("elsewhere", "-m jobs.sell", STORE, None),
+    "python -c in home": ("home", "-c 'import jobs.sell'", "", "home"),
+    "uvicorn": ("home/shop/jobs", "-m uvicorn sell:app", STORE, "home/shop"),
+    "uvicorn in a project's .venv": ("elsewhere", "{installed}", STORE, "elsewhere"),
+    "an IDE": ("home/shop/jobs", "{sell}", "", "home/shop"),
+    "a notebook": ("home/shop/jobs", "{notebook} {sell}", STORE, "home/shop"),
+    "a notebook in home": ("home", "{notebook} {sell}", STORE, "home"),
+    "cron": ("home", "{sell}", STORE, None),
+    "cron at first": ("home", "{sell}", "", None),
+    "cron with two stores": ("home", "{sell}", f"{STORE} home/.quorate/", None),
+    "cron with the only store": ("home", "{sell}", "home/.quorate/", "home"),
+    "cron with python -m": ("home", "-m jobs.sell", "", None),
+    "cron with an installed program": ("home", "{installed}", "", None),
+    "cron with a script in home": ("home", "app.py", "", "home"),
+    "systemd": ("/", "{sell}", "", None),
+    "systemd with a project in home": ("home", "-m uvicorn app:app", "", "home"),
+    "a child": ("home/shop", "jobs/sell.py subprocess jobs", "", "home/shop"),
+    "a spawned child": ("home/shop", "jobs/sell.py spawn jobs", "", "home/shop"),
+    "a spawned child that has left": ("elsewhere", "{sell} spawn ../other", "other/", None),
+    "a container": ("home/shop", "jobs/sell.py", "container", None),
+    "a container with a copied store": ("home/shop", "jobs/sell.py", f"container {STORE}", None),
+    "a container with a terminal": ("home/shop", "jobs/sell.py", "container terminal", "home/shop"),
+}
+
+
+@pytest.mark.parametrize("launch", LAUNCHES)
+def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, launch: str) -> None:
+    """Each row is a real process. A terminal is a pseudo-terminal, and a container has DYNO."""
+    start, arguments, others, expected = LAUNCHES[launch]
+    create(root, f"home/shop/pyproject.toml {others}")
+    programs = {
+        "sell": ("home/shop/jobs/sell.py", PROGRAM),
+        "app": ("home/app.py", PROGRAM),
+        "installed": ("home/shop/.venv/site-packages/shop/__main__.py", PROGRAM),
+        "notebook": ("site-packages/ipykernel_launcher.py", NOTEBOOK),
+    }
+    for path, text in programs.values():
+        create(root, path)
+        (root / path).write_text(text)
+    command = shlex.split(arguments.format(**{n: root / p for n, (p, _) in programs.items()}))
+    environment = {**os.environ, "PYTHONPATH": str(root / "home/shop")}
+    if "container" in others:
+        environment |= {"container": "heroku", "DYNO": "worker.1"}
+    with contextlib.ExitStack() as stack:
+        terminal = [stack.enter_context(open(each, "rb")) for each in os.openpty()][1]
+        done = subprocess.run(
+            [sys.executable, *command],
+            cwd=root / start,
+            env=environment,
+            stdin=terminal if "terminal" in others else subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            check=True,
+        )
+    store = "rejected" if expected is None else str(root / expected / ".quorate")
+    assert done.stdout.splitlines()[-1] == store, done.stderr
 
 
 def test_a_named_store_and_that_of_django_are_created_anywhere(
     root: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Neither depends on the working directory by accident."""
+    """A script with a store is started elsewhere. Only the default store is rejected for that."""
     create(root, "shop/app.py shop/.quorate/")
-    run_as(root / "shop/app.py", monkeypatch)
+    script = SimpleNamespace(__file__=str(root / "shop/app.py"))
+    monkeypatch.setitem(sys.modules, "__main__", script)
+    monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
+    with Client() as unused, pytest.raises(UsageError, match=r"shop/\.quorate.*QUORATE"):
+        unused.get("key")
+    assert not os.listdir()
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("QUORATE", "./.quorate")
         check_default_folder()
-    monkeypatch.setattr(default_folder, "_folder", default_folder.default_folder())
+    monkeypatch.setattr(default_folder, "_project", None)
     default_folder.set_project_directory(root / "site")
     check_default_folder()
-
-
-SPAWNING = """
-import multiprocessing, os, quorate
-
-client = quorate.Client(timeout=60)
-client.get("at import")
-
-if __name__ == "__main__":
-    os.chdir("batch")
-    worker = multiprocessing.get_context("spawn").Process()
-    worker.start()
-    worker.join()
-"""
+    assert default_folder.default_folder() == str(root / "site/.quorate")
 
 
 @pytest.mark.slow
-def test_a_spawned_child_does_not_create_a_store_beside_that_of_its_parent(root: Path) -> None:
-    """The parent's store is not beside the script, so only the parent's directory reveals it."""
-    create(root, "shop/ elsewhere/batch/")
-    (script := root / "shop/app.py").write_text(SPAWNING)
-    done = subprocess.run([sys.executable, script], capture_output=True, text=True, check=True)
-    assert "UsageError" in done.stderr
-    assert not os.listdir("batch")
+def test_commands_and_programs_in_a_subdirectory_share_the_store_of_the_project(
+    root: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """A backup that is restored without a destination also belongs at the top of its project."""
+    create(root, "shop/pyproject.toml shop/jobs/ copy/.git/ copy/jobs/")
+    monkeypatch.chdir(root / "shop/jobs")
+    with Client(timeout=HANG_S) as client:
+        client.put("stock", "500")
+        assert cli.run(["backup", str(root / "monday.backup")]) == 0
+    monkeypatch.chdir(root / "copy/jobs")
+    assert cli.run(["restore", str(root / "monday.backup")]) == 0
+    capsys.readouterr()
+    assert cli.run(["get", "stock", "--timeout", str(HANG_S)]) == 0
+    assert capsys.readouterr().out.strip() == "500"
+    assert {each.parent.name for each in root.rglob(".quorate")} == {"shop", "copy"}
+
+
+@pytest.mark.external
+@pytest.mark.parametrize(
+    ("volume", "is_used"), [("home/shop/.quorate", True), ("home/shop", True), ("home", False)]
+)
+def test_a_deployed_container_uses_the_default_folder_on_a_volume(
+    root: Path, volume: str, is_used: bool
+) -> None:
+    """Each volume is a real mount. A platform may mount the home directory, and yet discard it."""
+    require_namespaces()
+    create(root, f"{volume}/")
+    start = root / "home/shop" if is_used else root / "home"
+    script = 'mount -t tmpfs -o mode=700 tmpfs "$1" && cd "$2" && exec "$3" -c "$4"'
+    arguments = [root / volume, start, sys.executable, PROGRAM]
+    done = subprocess.run(
+        [program("unshare"), "--map-root-user", "--mount", "sh", "-c", script, "sh", *arguments],
+        env=os.environ | {"container": "knative", "K_SERVICE": "shop"},
+        input="",
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    assert done.stdout.strip() == (str(start / ".quorate") if is_used else "rejected")
 
 
 @pytest.mark.parametrize("variable", ["DYNO", "K_SERVICE"])
@@ -123,6 +231,11 @@ def test_a_platform_gets_a_default_store_only_with_a_terminal(
     assert cli.run(["lock", "payroll", "--", "true"]) == 254
     assert "QUORATE" in capsys.readouterr().err
     assert not os.listdir()
+    os.mkdir(".quorate")  # as in an image
+    assert cli.run(["get", "key"]) != 0
+    assert "container" in capsys.readouterr().err
+    assert cli.run(["get", "key", "--endpoints", os.path.abspath(".quorate")]) != 0
+    assert "no store found" in capsys.readouterr().err  # a store that is named is not checked
     monkeypatch.setattr(os, "isatty", lambda descriptor: descriptor == 0)
     check_default_folder()
 
@@ -166,7 +279,7 @@ def test_a_container_is_deployed_if_its_first_process_is_the_program(
 
 
 SHOP_TESTS = """
-import subprocess, sys, quorate
+import os, subprocess, sys, pytest, quorate
 
 client = quorate.Client(timeout=60)
 client.put("stock", "at import")
@@ -175,16 +288,31 @@ def test_sold_out(monkeypatch):
     monkeypatch.delenv("QUORATE", raising=False)
     subprocess.run([sys.executable, "-m", "quorate", "put", "stock", "0"], check=True)
     assert quorate.Client(timeout=60).get("stock").value == b"0"
+
+@pytest.mark.parametrize("attempt", [1, 2])
+def test_the_first_visit_with_a_name_that_pytest_cuts(attempt, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    os.mkdir("below")
+    for directory, visits in (".", 1), ("below", 2):
+        os.chdir(directory)
+        with quorate.Client(timeout=60) as client:
+            assert client.update("visits", lambda n: n + 1, default=0) == visits
 """
 
 
 @pytest.mark.slow
 def test_pytest_leaves_the_real_default_store_alone(root: Path) -> None:
-    """The tests use no fixture, and write at import, in a test and in a child process."""
+    """The tests use no fixture, and write at import, in a test and in a child process.
+
+    Each `tmp_path` has a store of its own, although it is inside the project, as under tox, and
+    although pytest removes the first one, and gives the second one the same path.
+    """
     Path("test_shop.py").write_text(SHOP_TESTS)
     environment = os.environ | {"TMPDIR": str(root / "home")}
     with Client(timeout=HANG_S) as real:
         real.put("stock", "500")
-        subprocess.run([sys.executable, "-m", "pytest", "-q"], env=environment, check=True)
+        command = [sys.executable, "-m", "pytest", "-q", "--basetemp=temporary"]
+        command += ["-o", "tmp_path_retention_policy=failed"]
+        subprocess.run(command, env=environment, check=True)
         assert real.get("stock").value == b"500"
     assert not list(root.glob("home/quorate-*"))

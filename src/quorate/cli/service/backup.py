@@ -41,6 +41,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.messages import RaiseTokens
 from quorate.store.config.addresses import URL, redact
 from quorate.store.config.connection_string import ConnectionString
+from quorate.store.config.default_folder import default_folder
 from quorate.store.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
 from quorate.store.config.location import split_endpoints
 from quorate.store.state.backup_file import BackupInfo, read_backup, source_of
@@ -178,14 +179,14 @@ def verify_command(file: BackupFile, json: Json = False) -> int:
 def restore_command(
     file: BackupFile,
     destination: Annotated[
-        str,
+        str | None,
         Argument(
             metavar="FOLDER|URL",
             help="The directory of `quorate init`, a new folder, or the URL of a PostgreSQL "
             "database. Use env:VARIABLE to read the URL from the environment, which keeps the "
-            f"password out of the process list. Default: {DEFAULT_FOLDER}.",
+            "password out of the process list. Default: the project's .quorate.",
         ),
-    ] = DEFAULT_FOLDER,
+    ] = None,
     hosts: Annotated[
         list[str] | None,
         Argument(
@@ -245,6 +246,7 @@ def restore_command(
     protocol = protocol_named(protocol)
     if directory is not None and not embedded:
         raise UsageError("--dir requires --embedded; otherwise, pass the folder as an argument")
+    destination = default_folder() if destination is None else destination
     folder = Path(destination)
     if not hosts and not embedded and (folder / CLUSTER_FILE).exists():
         if insecure or protocol != "multi_paxos":

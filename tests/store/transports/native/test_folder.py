@@ -34,7 +34,10 @@ def test_a_missing_file_is_not_created_as_a_folder(
         AsyncClient()
 
 
-@pytest.mark.parametrize("path", ["store", "etc/.quorate", "etc/a/b/store", "tokenizer", "v1.2"])
+@pytest.mark.parametrize(
+    "path",
+    ["store", "store.db", "url-shortener", "etc/.quorate", "etc/a/b/store", "tokenizer", "v1.2"],
+)
 def test_other_missing_paths_are_folders(path: str, tmp_path: Path) -> None:
     assert path in repr(AsyncClient(tmp_path / path))
 
@@ -48,9 +51,9 @@ def test_a_misspelled_connection_file_is_not_created_as_a_folder(tmp_path: Path)
 
 
 def test_an_empty_directory_overrides_the_guess_unless_it_is_a_failed_mount(tmp_path: Path) -> None:
-    for name in ("locks.db", "connection"):
+    for name in ("locks.env", "connection"):
         (tmp_path / name).mkdir()
-    AsyncClient(tmp_path / "locks.db")
+    AsyncClient(tmp_path / "locks.env")
     with pytest.raises(UsageError, match="connection"):
         AsyncClient(tmp_path / "connection")
 

@@ -26,10 +26,10 @@ FILES_OF_A_NEW_FOLDER = {
 }
 """What a folder may contain before its store is created."""
 FILE_NAME = re.compile(
-    r".\.[a-z]+$|(^|[\W_])(connection|conn|credentials?|secrets?|token|url|dsn|env)($|[\W_])",
+    r"(^|[\W_])(conn(ection)?|string|credentials?|secrets?|token|url|dsn|env|conf|cfg|ini|txt)$",
     re.IGNORECASE,
 )
-"""Matches a name that has an extension, or a word that describes a connection string."""
+"""Matches a name whose last word or extension is that of a file with a connection string."""
 SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
 
@@ -91,7 +91,7 @@ class Folder(NativeTarget):
         problem = "no store found in" if os.path.exists(self.name) else "no such folder:"
         return (
             f"{problem} {given}; the first program that uses a store creates it. If one has run, "
-            "change to its directory, or put the store's full path or URL in QUORATE or --endpoints"
+            "change to its project, or put the store's full path or URL in QUORATE or --endpoints"
         )
 
     def unavailable_hint(self) -> str:
@@ -109,7 +109,7 @@ class Folder(NativeTarget):
 
 
 def _is_meant_as_file(path: Path) -> bool:
-    """Guess whether a path that does not exist names a connection file, and not a new folder."""
+    """Return whether a path that does not exist names a connection file, and not a new folder."""
     if path.name == Path(DEFAULT_FOLDER).name:
         return False
     in_settings = not SETTINGS_DIRECTORIES.isdisjoint(path.parent.parts[-2:])
