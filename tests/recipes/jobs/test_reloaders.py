@@ -2,7 +2,7 @@
 
 import asyncio
 import math
-from types import FunctionType, SimpleNamespace
+from types import SimpleNamespace
 from unittest import mock
 
 import pytest
@@ -33,13 +33,15 @@ def test_only_the_first_process_of_a_development_server_may_become_a_watcher(
         assert reloaders.may_become_watcher() == expected
 
 
-def test_a_watcher_is_recognized_by_the_reloader_on_its_stack() -> None:
-    def restart_with_reloader() -> bool:
-        return reloaders._is_watcher()
-
-    assert not restart_with_reloader()
-    module = {"__name__": "werkzeug._reloader", "reloaders": reloaders}
-    assert FunctionType(restart_with_reloader.__code__, module)()
+@simulate(seeds=1)
+async def test_a_server_without_a_reloader_seldom_looks_for_one(world: World) -> None:
+    """Four checks per second would be 12,000 in 50 minutes. Each delay is a tenth of the age."""
+    shutdown = mock.Mock()
+    shutdown.run.side_effect = lambda: asyncio.sleep(3_000)
+    with mock.patch.object(reloaders, "_is_watcher", wraps=reloaders._is_watcher) as check:
+        await reloaders.run_unless_watcher(shutdown)
+    shutdown.stop.assert_not_called()
+    assert check.call_count < 100
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,8 @@ jobs, it would keep their locks, and the developer's edits to a job would never 
 import asyncio
 import logging
 import os
+import signal
 import sys
-import traceback
 
 from quorate.recipes.jobs.shutdown import GracefulShutdown
 
@@ -36,13 +36,15 @@ async def run_unless_watcher(shutdown: GracefulShutdown) -> None:
     """Run the jobs, but leave them to the child if this process turns out to run a reloader."""
 
     async def stop_in_watcher() -> None:
+        waited_s = 0.0
         while not _is_watcher():
-            await asyncio.sleep(POLL_S)
+            await asyncio.sleep(delay_s := max(POLL_S, waited_s / 10))
+            waited_s += delay_s
         log.info("not starting jobs in the autoreloader process; they run in the server")
         shutdown.stop()
 
     # Wait before the first run, because a thread that has started cannot be stopped by force. The
-    # check goes on after that, for a program that takes longer to reach its reloader.
+    # check goes on, ever less often, for a program that takes longer to reach its reloader.
     detection = asyncio.create_task(stop_in_watcher())
     try:
         await asyncio.wait({detection}, timeout=STARTUP_S)
@@ -53,13 +55,7 @@ async def run_unless_watcher(shutdown: GracefulShutdown) -> None:
 
 
 def _is_watcher() -> bool:
-    """Whether a thread of this process is running a reloader's child."""
+    """Return whether a reloader has started in this process."""
     # Both frameworks set their variable only in the child, and `app.run(debug=True)` decides to
-    # reload after the module has called `client.start()`. Only the stack tells a watcher from a
-    # server without a reloader.
-    return any(
-        frame.f_code.co_name == "restart_with_reloader"
-        and frame.f_globals.get("__name__") in _RELOADERS
-        for top in sys._current_frames().values()
-        for frame, _ in traceback.walk_stack(top)
-    )
+    # reload after the module has called `client.start()`. Both reloaders begin by handling SIGTERM.
+    return getattr(signal.getsignal(signal.SIGTERM), "__module__", None) in _RELOADERS
