@@ -108,7 +108,7 @@ async def test_mistakes_are_rejected_before_they_reach_the_log(site: Site) -> No
 def test_a_machine_is_not_restored_while_another_thread_encodes_it() -> None:
     class Slow(Counter):
         def snapshot(self) -> bytes:
-            if self.total:
+            if self.total and threading.current_thread() is not loader:
                 loader.start()
                 loader.join(0.05)
             return super().snapshot()
@@ -150,9 +150,33 @@ def test_a_restore_that_leaves_the_instance_unchanged_is_rejected() -> None:
 
     with pytest.raises(Diverged, match="must not return a new Factory"):
         UserMachine("name", Factory()).restore(None)
-    with pytest.raises(InvalidType, match="assigns to `self`"):
-        UserMachine("name", Rebinding())
     source, target = Counter(), Fluent()
     source.apply(b"5")
+    with pytest.raises(Diverged, match="self = "):
+        UserMachine("name", Rebinding()).restore(source.snapshot())
+    behind = UserMachine("name", Rebinding())  # a copy that has begun before the first snapshot
+    behind.restore(None)
+    behind.apply(b"1")
+    with pytest.raises(Diverged, match="self = "):
+        behind.restore(source.snapshot())
     UserMachine("name", target).restore(source.snapshot())
     assert target.total == 5
+
+
+def test_an_old_encoding_of_the_present_state_is_accepted() -> None:
+    """Each `restore` is correct, and yet changes nothing, because 00 is another spelling of 0."""
+
+    class InPlace(Counter):
+        def __init__(self) -> None:
+            self.totals = [0]
+
+        def snapshot(self) -> bytes:
+            return b"%d" % self.totals[0]
+
+        def restore(self, snapshot: bytes) -> None:
+            self.totals[0] = int(snapshot)
+
+    for instance in Counter(), InPlace():
+        machine = UserMachine("name", instance)
+        machine.restore(b"00")
+        assert machine.snapshot() == [b"0"]

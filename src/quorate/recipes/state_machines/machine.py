@@ -1,6 +1,6 @@
 """What the log needs from a state machine, and the adapter for a machine of the user."""
 
-import dis
+import contextlib
 import inspect
 import threading
 from collections.abc import Callable, Iterable
@@ -88,10 +88,6 @@ class UserMachine:
             reject_generator(getattr(instance, method), f"{self.class_name}.{method}")
             if inspect.iscoroutinefunction(getattr(instance, method)):
                 raise InvalidType(f"{self.class_name}.{method} must not be `async def`")
-        if _rebinds_self(instance.restore):
-            raise InvalidType(
-                f"{self.class_name}.restore assigns to `self`, which changes nothing; {_IN_PLACE}"
-            )
         # Two copies in one instance would apply each command twice.
         if _adapters.setdefault(id(instance), self) is not self:
             raise InvalidValue(f"machine is already in use; pass a new {self.class_name}()")
@@ -101,6 +97,7 @@ class UserMachine:
         self.size = 0
         self._name = name
         (self._initial,) = self.snapshot()
+        self._is_restore_proven = False
 
     def apply(self, command: bytes) -> object:
         """Apply a command. Raises Diverged if the user's code raises."""
@@ -136,11 +133,17 @@ class UserMachine:
         snapshot = self._initial if snapshot is None else snapshot
         try:
             with self._mutex.get_or_create(native_mutex):
+                before = snapshot if self._is_restore_proven else self.instance.snapshot()
                 result = cast("Callable[[bytes], object]", self.instance.restore)(snapshot)
+                is_ignored = before != snapshot and self.instance.snapshot() == before
             # The copy would go on without the snapshot's state, and its next snapshot would erase
             # that state for everybody.
             if result is not self.instance and isinstance(result, type(self.instance)):
                 raise InvalidType(f"it must not return a new {self.class_name}; {_IN_PLACE}")
+            # An earlier release may have encoded the present state with other bytes.
+            if is_ignored and _leaves_blank(type(self.instance), snapshot):
+                raise InvalidType(f"it has changed nothing, as with `self = …`; {_IN_PLACE}")
+            self._is_restore_proven |= before != snapshot
         except Exception as error:
             raise self._stopped("restore", error) from error
         self.size = len(snapshot)
@@ -152,15 +155,9 @@ class UserMachine:
         )
 
 
-def _rebinds_self(method: object) -> bool:
-    """Return whether a method has a statement such as `self = pickle.loads(snapshot)`."""
-    if not (inspect.ismethod(method) and inspect.isfunction(method.__func__)):
-        return False
-    code = method.__func__.__code__
-    # Python merges two instructions into one, whose argument is a pair of names.
-    stored = [
-        step.argval[0] if isinstance(step.argval, tuple) else step.argval
-        for step in dis.get_instructions(code)
-        if step.opname.startswith(("STORE_FAST", "STORE_DEREF"))
-    ]
-    return code.co_argcount > 0 and code.co_varnames[0] in stored
+def _leaves_blank(cls: type[StateMachine], snapshot: bytes) -> bool:
+    """Return whether `restore` neither needs nor sets an attribute of a blank instance."""
+    with contextlib.suppress(Exception):
+        (blank := object.__new__(cls)).restore(snapshot)
+        return object.__getstate__(blank) is None
+    return False
