@@ -130,6 +130,16 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
         with lock:
             assert quorate.fence_file(tmp_path / "report", lock)(lambda: 1)() == 1
         client.lock("report").locked()
+        client.lock("report")(statement)  # the decorated functions are never called
+        other.lock("report")(coroutine)
+        service = [client.lock("report")]  # an object that refers to itself, and keeps a lock
+        service.append(service)
+        del service
+        locks = []
+        locks.extend(map(client.lock, ["first", "second"]))
+        while locks:
+            with locks.pop() as held, held.fenced():
+                pass
         gc.collect(0)
     assert not [warning for warning in caught if warning.category is RuntimeWarning]
 

@@ -416,6 +416,7 @@ def test_a_block_that_is_entered_by_hand_leaves_the_enclosing_one_active() -> No
     assert not active_fences()
 
 
+@pytest.mark.filterwarnings("ignore:`fenced`:RuntimeWarning")  # interrupted before the block
 def test_an_interrupt_never_leaves_a_fence_behind() -> None:
     """A worker of Celery would otherwise get LockLost from all writes of its later tasks."""
     run = singleton_run()

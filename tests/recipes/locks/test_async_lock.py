@@ -508,3 +508,4 @@ def test_acquire_and_release_count_as_coroutine_functions() -> None:
     lock = AsyncClient("host:7001").lock("a")
     assert inspect.iscoroutinefunction(lock.acquire)
     assert inspect.iscoroutinefunction(lock.release)
+    assert not lock.held
