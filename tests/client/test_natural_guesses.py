@@ -237,8 +237,8 @@ async def test_a_read_through_the_client_loses_no_update(world: World) -> None:
                 assert attempts == balances, read  # a key that is not used causes no retry
 
         @client.atomic
-        async def bypass(_: Any) -> None:
-            await client.put("account/a", str(await by_get(client) + 1))
+        async def bypass(t: Any) -> None:
+            await client.put("account/a", str(await t.get("account/a", 0) + 1))
 
         with pytest.raises(UsageError, match="account/a"):
             await bypass()

@@ -1,7 +1,11 @@
 """The reads that an atomic function makes outside of its transaction."""
 
+from collections.abc import Iterable
+
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api import messages
+from quorate.store.api.items import Item
+from quorate.store.api.results import RangeResult, WriteResult
 
 
 class ClientReads:
@@ -16,16 +20,46 @@ class ClientReads:
         self.keys: dict[bytes, int] = {}  # the revisions that were seen; 0 if absent
         self.ranges: list[tuple[messages.Range, int, dict[bytes, int]]] = []
         """Each range, the revision at which it was read, and the revisions of its items."""
+        self.written: dict[bytes, int] = {}
+        """The keys that the client has written after it had read them, with their new revisions."""
 
-    def __bool__(self) -> bool:
-        return bool(self.keys or self.ranges)
+    def note_range(self, query: messages.Range, revision: int, items: Iterable[Item]) -> None:
+        """Record a read of a range. A read of a past revision is left out."""
+        if query.revision is None:
+            self.ranges.append((query, revision, {item.key: item.mod_revision for item in items}))
 
-    def __contains__(self, key: bytes) -> bool:
-        return key in self.keys or any(_has_key(query, key) for query, _, _ in self.ranges)
+    def note(
+        self,
+        part: messages.Operation,
+        result: WriteResult | RangeResult,
+        revision: int,
+        reads: bool,
+    ) -> None:
+        """Record the writes of a command that has run at a revision, and with `reads` its reads."""
+        match part, result:
+            case messages.Txn() as txn, WriteResult(succeeded=succeeded, results=results):
+                for pair in zip(txn.success if succeeded else txn.failure, results, strict=False):
+                    self.note(*pair, revision, reads)
+            case messages.Range() as query, RangeResult(items=items) if reads:
+                self.note_range(query, revision, items)
+            case messages.Put(key=key), _:
+                self._note_write(key, revision)
+            case messages.Delete(key=start, end=end), _:
+                deleted = messages.Range(start, start + b"\0" if end is None else end)
+                for key in [k for k in (start, *self.keys, *self.written) if _has_key(deleted, k)]:
+                    self._note_write(key, 0)
+
+    def _note_write(self, key: bytes, revision: int) -> None:
+        # A check of the earlier read would fail on the function's own write, in every attempt. But
+        # a helper may create a balance, to which the function adds with `t.put`. So a key that the
+        # transaction uses must not change after this write.
+        was_read = self.keys.pop(key, None) is not None or key in self.written
+        if was_read or any(_has_key(query, key) for query, _, _ in self.ranges):
+            self.written[key] = revision
 
     async def revisions_of(self, used: set[bytes], core: ClientCore) -> dict[bytes, int]:
         """Return the revisions that the commit must check. Raises Compacted."""
-        seen: dict[bytes, int] = {}
+        seen = {key: revision for key, revision in self.written.items() if key in used}
         for query, revision, items in self.ranges:
             for key in sorted(used - seen.keys()):
                 if not _has_key(query, key):
