@@ -1,7 +1,11 @@
-"""The `ttl` of `update` and of a transaction's `put` applies once, and never restarts."""
+"""The `ttl` of `update` applies once, and that of `put` starts anew, also in a transaction."""
 
 import asyncio
+import inspect
+import itertools
 from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Any
 
 import pytest
 
@@ -14,14 +18,10 @@ TTL_S = 10
 
 def writers(client: AsyncClient, ttl: float = TTL_S) -> list[Callable[[str], Awaitable[object]]]:
     @client.atomic
-    async def read_and_put(t: AsyncTransaction, key: str) -> None:
-        t.put(key, await t.get(key, 0) + 1, ttl=ttl)
+    async def update(t: AsyncTransaction, key: str) -> None:
+        await t.update(key, lambda n: n + 1, 0, ttl=ttl)
 
-    @client.atomic
-    async def only_put(t: AsyncTransaction, key: str) -> None:
-        t.put(key, 1, ttl=ttl)
-
-    return [lambda key: client.update(key, lambda n: n + 1, 0, ttl=ttl), read_and_put, only_put]
+    return [lambda key: client.update(key, lambda n: n + 1, 0, ttl=ttl), update]
 
 
 @on_site
@@ -66,17 +66,45 @@ async def test_a_key_whose_lease_is_removed_during_an_update_still_expires(site:
 
 
 @on_site
-async def test_deleting_a_key_first_restarts_its_time(site: Site) -> None:
-    @site.client.atomic
-    async def restart(t: AsyncTransaction) -> None:
-        value = await t.get("key", 0)
-        t.delete("key")
-        t.put("key", value, ttl=60)
+async def test_steps_in_a_transaction_leave_a_key_as_those_of_the_client_do(site: Site) -> None:
+    """Each sequence of up to two steps runs on a key that is missing, permanent or has 10 s left.
 
-    await site.client.put("key", "1", ttl=TTL_S)
-    await restart()
-    await asyncio.sleep(TTL_S + 2)
-    assert await site.client.get("key")
+    A put asks for 30 s and an update for 50 s, so the time of the expiry shows which has applied.
+    """
+    client = site.client
+    steps = {
+        "get": lambda it, key: it.get(key) if it is client else it.get(key, 0),
+        "put": lambda it, key: it.put(key, "5"),
+        "put for 30": lambda it, key: it.put(key, "5", ttl=30),
+        "update": lambda it, key: it.update(key, lambda n: n + 1, 0),
+        "update for 50": lambda it, key: it.update(key, lambda n: n + 1, 0, ttl=50),
+        "delete": lambda it, key: it.delete(key),
+    }
+
+    async def run(it: Any, key: str, names: list[str]) -> None:
+        for name in names:
+            if inspect.isawaitable(result := steps[name](it, key)):
+                await result
+
+    async def compare(start: str, *names: str) -> None:
+        for prefix, runner in ("client", partial(run, client)), ("atomic", client.atomic(run)):
+            key = f"{prefix}/{start}: {names}"
+            if start != "missing":
+                await client.put(key, "1", ttl=TTL_S if start == "expiring" else None)
+            await runner(key, names)
+
+    async def values(prefix: str) -> dict[bytes, bytes]:
+        return {it.key[len(prefix) :]: it.value for it in await client.range(prefix=prefix)}
+
+    cases = itertools.product(["missing", "permanent", "expiring"], steps, steps)
+    await asyncio.gather(*itertools.starmap(compare, cases))
+    counts = []
+    for _ in range(4):  # after 0, 20, 40 and 60 s
+        expected = await values("client")
+        assert await values("atomic") == expected
+        counts.append(len(expected))
+        await asyncio.sleep(20)
+    assert counts[0] > counts[1] > counts[2] > counts[3] > 0
 
 
 @on_site
@@ -90,7 +118,7 @@ async def test_the_ttl_of_a_failed_nested_function_is_dropped_with_its_write(sit
     async def outer(t: AsyncTransaction) -> None:
         with pytest.raises(LookupError):
             await inner()
-        t.put("key", 2)
+        await t.update("key", lambda n: n + 2, 0)
 
     await outer()
     assert not (await site.client.get("key")).lease

@@ -232,6 +232,9 @@ class NamespacedTransport(ClientTransport):
         page = await self._transport.read_queue(prefix, count, back_from, timeout_s)
         return self._keys.page_from_store(page)
 
+    async def shortest_ttl_ms(self, timeout_s: float) -> int:
+        return await self._transport.shortest_ttl_ms(timeout_s)
+
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         prefixes = await self._transport.readable_below(self._keys.to_store(prefix), timeout_s)
         return [self._keys.from_store(stored) for stored in prefixes]

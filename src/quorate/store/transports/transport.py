@@ -80,6 +80,9 @@ class ClientTransport(Protocol):
     ) -> RangeResult:
         """Read keys of a queue, in the order of their creation or in reverse."""
 
+    async def shortest_ttl_ms(self, timeout_s: float) -> int:
+        """Return the shortest TTL that the store keeps. It lengthens any shorter one to this."""
+
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         """Return the prefixes that start with `prefix` and that the client's user may read."""
 

@@ -20,7 +20,7 @@ from support.store.transports.etcd.tools import (
     run,
     transport_of,
 )
-from support.waiting import eventually
+from support.waiting import HANG_S, eventually
 
 pytestmark = pytest.mark.external
 
@@ -126,3 +126,26 @@ async def test_a_user_with_narrow_permissions_can_write_and_leaves_no_lease() ->
                     await call
             await finish_cleanup(client)
         assert leases_in(etcd) == set()
+
+
+@run
+async def test_an_update_rejects_a_window_below_the_minimum_of_etcd() -> None:
+    """etcd's minimum is one and a half election timeouts, so 2,000 ms make it 3 s."""
+
+    def add(number: int) -> int:
+        return number + 1
+
+    with Etcd(election_timeout=2000) as etcd:
+        async with AsyncClient(etcd.url, namespace="shop", timeout=HANG_S) as client:
+
+            @client.atomic
+            async def count(t: quorate.AsyncTransaction, ttl: float) -> int:
+                return await t.update("k/a", add, 0, ttl=ttl)
+
+            grants: list[object] = []
+            with editing_responses(Method.LEASE_GRANT, grants.append):
+                for call in client.update("k/a", add, 0, ttl=2.9), count(1), count(2):
+                    with pytest.raises(quorate.InvalidValue, match="3 seconds"):
+                        await call
+            assert (len(grants), await client.get("k/a")) == (1, None)
+            assert await client.update("k/b", add, 0, ttl=3) == await count(3) == 1

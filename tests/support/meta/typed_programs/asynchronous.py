@@ -21,6 +21,7 @@ class Limits(TypedDict):
 async def withdraw(t: quorate.AsyncTransaction, account: str, amount: int) -> int:
     balance = assert_type(await t.get(account, 0), int) - amount
     t.put(account, balance)
+    assert_type(await t.update("withdrawals", lambda n: n + 1, default=0, ttl=60), int)
     return balance
 
 

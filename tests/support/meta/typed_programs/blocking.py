@@ -59,6 +59,7 @@ def transaction() -> None:
 def withdraw(t: quorate.Transaction, account: str, amount: int) -> int:
     balance = assert_type(t.get(account, 0), int) - amount
     t.put(account, balance)
+    assert_type(t.update("withdrawals", lambda n: n + 1, default=0, ttl=60), int)
     return balance
 
 

@@ -8,7 +8,13 @@ from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
 from typing import Any
 
-from quorate.store.api.errors import LeaseExpired, OutcomeUnknown, PermissionDenied, ServiceError
+from quorate.store.api.errors import (
+    LeaseExpired,
+    OutcomeUnknown,
+    PermissionDenied,
+    ServiceError,
+    Unavailable,
+)
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd import store_id
@@ -36,6 +42,20 @@ class EtcdLeases:
         self._loop = asyncio.get_running_loop()
         self._ends_with: dict[int, bytes] = {}
         self._with_margin: set[int] = set()
+        self.shortest_ms = 0  # until `find_shortest` has asked
+
+    async def find_shortest(self, deadline: float) -> int:
+        """Return etcd's minimum TTL in milliseconds. Only the response to a grant shows it."""
+        while not self.shortest_ms:
+            request = schema.LeaseGrantRequest(TTL=1, ID=1 << 62 | secrets.randbits(62))
+            try:
+                with contextlib.suppress(LeaseExists):  # the first response was lost
+                    granted = await self._keys.call(Method.LEASE_GRANT, request, deadline)
+                    self.shortest_ms = 1000 * int(granted.TTL)
+            except OutcomeUnknown as error:  # the lease has no key, and expires soon
+                raise Unavailable(str(error)) from None
+            await self.clean_up(partial(self.revoke, request.ID), deadline)
+        return self.shortest_ms
 
     async def grant(self, ttl_ms: int, deadline: float) -> int:
         """Grant a lease that will be renewed, and return its id."""

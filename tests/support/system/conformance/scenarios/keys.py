@@ -249,8 +249,7 @@ async def a_busy_counter_expires_and_begins_again(stage: Stage) -> None:
 
     @client.atomic
     async def count_atomically(t: AsyncTransaction) -> int:
-        t.put(key, count := await t.get(key, 0) + 1, ttl=2)
-        return count
+        return await t.update(key, lambda n: n + 1, 0, ttl=2)
 
     for count in partial(client.update, key, lambda n: n + 1, 0, ttl=2), count_atomically:
         await count()
