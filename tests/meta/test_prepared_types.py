@@ -69,3 +69,22 @@ def test_each_type_is_prepared_before_msgspec_uses_it() -> None:
 )
 def test_an_unprepared_type_is_found(source: str) -> None:
     assert len(list(unprepared_types(source))) == 1
+
+
+def hidden_types(source):
+    """Yield each name in a field's annotation that is also a method or a field of its class."""
+    for cls in ast.walk(ast.parse(source)):
+        if isinstance(cls, ast.ClassDef):
+            fields = [node for node in cls.body if isinstance(node, ast.AnnAssign)]
+            members = {ast.unparse(field.target) for field in fields}
+            members |= {node.name for node in cls.body if isinstance(node, ast.FunctionDef)}
+            used = [node for field in fields for node in ast.walk(field.annotation)]
+            names = {node.id for node in used if isinstance(node, ast.Name)}
+            yield from (f"{cls.name}.{name}" for name in names & members)
+
+
+@pytest.mark.slow
+def test_no_member_of_our_own_classes_hides_the_type_of_a_field():
+    """`prepared` repairs that only in the classes of users."""
+    assert [*hidden_types("class A:\n  data: bytes\n  bytes: int = 0")] == ["A.bytes"]
+    assert [it for path in PACKAGE.rglob("*.py") for it in hidden_types(path.read_text())] == []

@@ -86,7 +86,8 @@ def reveal_types_within(annotation: Any) -> None:
                 pending.append(part.__value__)
             elif isinstance(part, typing.NewType):
                 pending.append(part.__supertype__)
-            elif isinstance(part, type):
+            # Quorate's own classes hide no type, and reading them would slow down each start.
+            elif isinstance(part, type) and not part.__module__.startswith("quorate."):
                 pending += annotations_of(part).values()
 
 
