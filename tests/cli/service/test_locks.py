@@ -13,6 +13,7 @@ import sys
 import termios
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import psutil
@@ -47,7 +48,7 @@ def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
     command = ["--wait", "0", "--", "sh", "-c", "echo ${QUORATE_FENCING_TOKEN-none}"]
     with client.lock("catalog", shared=True):
         assert run(["lock", "catalog", *command]) == TAKEN
-        # In this thread's context, the command would count as a nested hold of the reader.
+        # In this thread's context, the command would use the key of the reader.
         assert contextvars.Context().run(run, ["lock", "catalog", "--shared", *command]) == 0
         assert capfd.readouterr().out == "none\n"
         assert run(["locks"]) == 0
@@ -241,3 +242,49 @@ def running_groups() -> Iterator[int]:
         with contextlib.suppress(OSError, psutil.AccessDenied):  # ended, or of another user
             if is_alive(pid):
                 yield os.getpgid(pid)
+
+
+LOCK = f"{shlex.quote(sys.executable)} -m quorate lock catalog"
+
+
+def catalog_queue(client: Client) -> list[Any]:
+    return [entry for entry in client.locks() if entry.lock == "catalog"]
+
+
+@pytest.mark.slow
+def test_a_command_that_a_reader_starts_keeps_out_a_writer_that_it_has_overtaken(
+    client: Client, spawn: Spawn, tmp_path: Path
+) -> None:
+    """The outer reader's script starts the inner one once a writer waits, and ends before it."""
+    go, inside, stop = (tmp_path / name for name in ("go", "inside", "stop"))
+    until = "until [ -e {} ]; do sleep 0.05; done".format
+    inner = f"{LOCK} --shared -- sh -c 'touch {inside}; {until(stop)}'"
+    script = f"{until(go)}; {inner} & {until(inside)}"
+    reader = spawn("lock", "catalog", "--shared", "--ttl", "600", "--", "sh", "-c", script)
+    wait_until(lambda: catalog_queue(client))
+    writer = spawn("lock", "catalog", "--", "true")
+    wait_until(lambda: len(catalog_queue(client)) == 2)
+    go.touch()
+    try:
+        assert reader.wait(HANG_S) == 0
+        assert [it.holder.shared for it in catalog_queue(client)] == [True, False]
+    finally:
+        stop.touch()
+    assert writer.wait(HANG_S) == 0, "long before the reader's ttl"
+
+
+@pytest.mark.slow
+def test_the_command_of_a_writer_may_read_but_does_not_wait_for_itself(
+    client: Client, capfd: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    script = f"{LOCK} --shared -- echo read; {LOCK} -- echo wrote; {LOCK}2 -- echo other"
+    with mock.patch("tempfile.tempdir", str(tmp_path)):
+        assert run(["lock", "catalog", "--", "sh", "-c", script]) == 0
+    out, err = capfd.readouterr()
+    assert (out.split(), "`quorate lock`" in err) == (["read", "other"], True)
+    assert (catalog_queue(client), list(tmp_path.glob("quorate-lock-*"))) == ([], [])
+
+
+def test_a_command_runs_where_no_temporary_file_can_be_written(tmp_path: Path) -> None:
+    with mock.patch("tempfile.tempdir", str(tmp_path / "missing")):
+        assert run(["lock", "backup", "--", "true"]) == 0

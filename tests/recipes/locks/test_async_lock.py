@@ -18,7 +18,7 @@ from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.locks.lock_base import wait_seconds
-from quorate.recipes.locks.lock_ownership import own_leases
+from quorate.recipes.locks.lock_ownership import outer_holds
 from quorate.recipes.locks.lock_queue import LockSpec
 from quorate.store.api.errors import LockLost, ServiceError, Unavailable
 from quorate.store.api.store_ids import lineage_of
@@ -381,7 +381,7 @@ async def test_a_lock_has_a_lineage_and_passes_its_check_only_once_acquired(worl
     async with lock:
         lock.check()
         assert lock.lineage == lineage_of(3)
-        assert len(own_leases("a", blocks_thread=False)) == 1
+        assert len(outer_holds(lock._spec, blocks_thread=False)[0]) == 1
 
 
 @simulate(seeds=1)

@@ -12,7 +12,7 @@ from unittest import mock
 import pytest
 
 from quorate import UsageError
-from quorate.recipes.locks.lock_ownership import Hold, Holds, Watchdog, claim, own_leases
+from quorate.recipes.locks.lock_ownership import Hold, Holds, Watchdog, claim, outer_holds
 from support.client.helpers import on_a_loop
 from support.system.profiling import CallCounter
 
@@ -30,12 +30,23 @@ def hold(*, in_block: bool, token: int = 1) -> Hold:
     return Hold(mock.Mock(token=token), HOLDER, in_block)
 
 
+class Acquisition:
+    """What a claim needs of a contender."""
+
+    held = token = True
+
+
 def claimed(name: str) -> Any:
-    """The lease of a lock that the caller has just acquired."""
-    contender = mock.Mock(lease=mock.Mock(remaining_s=1, is_inherited=False))
-    contender.spec.name = name
+    """An exclusive lock that the caller has just acquired."""
+    contender: Any = Acquisition()
+    contender.spec = SimpleNamespace(name=name, shared=False)
     claim(contender)
-    return contender.lease
+    return contender
+
+
+def own_holds(name: str, *, blocks_thread: bool) -> list[Any]:
+    spec: Any = SimpleNamespace(name=name, shared=False)
+    return list(dict.fromkeys(outer_holds(spec, blocks_thread=blocks_thread)[0]))
 
 
 def test_a_helper_thread_sees_the_hold_unless_it_has_tried_to_acquire_the_lock() -> None:
@@ -75,13 +86,12 @@ def test_a_watchdog_cancels_once_and_only_for_an_expired_lease() -> None:
 
 def test_a_thread_would_deadlock_only_on_its_own_live_leases_of_that_lock() -> None:
     def scenario() -> None:
-        live, expired, inherited, _ = map(claimed, "aaab")
-        expired.remaining_s = 0
-        inherited.is_inherited = True
-        assert own_leases("a", blocks_thread=True) == [live]
+        live, lost, _ = map(claimed, "aab")
+        lost.held = False
+        assert own_holds("a", blocks_thread=True) == [live]
         with ThreadPoolExecutor(1) as pool:  # as `asyncio.to_thread` does, pass the context on
             run = contextvars.copy_context().run
-            assert pool.submit(run, own_leases, "a", blocks_thread=True).result() == []
+            assert pool.submit(run, own_holds, "a", blocks_thread=True).result() == []
 
     contextvars.Context().run(scenario)
 
@@ -92,14 +102,14 @@ async def test_blocking_the_event_loop_would_deadlock_on_the_leases_of_all_its_t
         return [claimed("held by a task"), claimed("another")]
 
     leases = await asyncio.create_task(acquire())
-    assert own_leases("held by a task", blocks_thread=False) == []
-    assert own_leases("held by a task", blocks_thread=True) == leases[:1]
+    assert own_holds("held by a task", blocks_thread=False) == []
+    assert own_holds("held by a task", blocks_thread=True) == leases[:1]
 
 
 @on_a_loop
 async def test_a_task_may_wait_for_a_lock_of_the_task_that_created_it() -> None:
     async def look() -> list[Any]:
-        return own_leases("of the parent", blocks_thread=False)
+        return own_holds("of the parent", blocks_thread=False)
 
     lease = claimed("of the parent")
     assert (await look(), await asyncio.create_task(look())) == ([lease], [])
@@ -110,32 +120,20 @@ def test_a_lease_of_another_request_or_a_stopped_loop_does_not_block_a_thread() 
         return claimed("of a task")
 
     async def look() -> list[Any]:
-        return own_leases("of a request", blocks_thread=True)
+        return own_holds("of a request", blocks_thread=True)
 
     leases = [asyncio.run(acquire()), contextvars.Context().run(claimed, "of a request")]
-    assert own_leases("of a task", blocks_thread=True) == asyncio.run(look()) == []
-    assert all(lease.remaining_s for lease in leases)
+    assert own_holds("of a task", blocks_thread=True) == asyncio.run(look()) == []
+    assert all(lease.held for lease in leases)
 
 
-def test_a_claim_does_not_keep_its_lease_alive() -> None:
-    class Lease:
-        remaining_s = 1
-        is_inherited = False
-
+def test_a_claim_does_not_keep_its_acquisition_alive() -> None:
     def scenario() -> None:
-        claim(SimpleNamespace(lease=Lease(), spec=SimpleNamespace(name="a")))
+        claimed("a")
         live = claimed("a")
-        assert own_leases("a", blocks_thread=True) == [live]
+        assert own_holds("a", blocks_thread=True) == [live]
 
     contextvars.Context().run(scenario)
-
-
-def claim_lease(name: str) -> Any:
-    """Like `claimed`, without the cost of a Mock."""
-    lease = threading.Event()  # any object to which a weak reference is possible
-    vars(lease).update(remaining_s=1, is_inherited=False)
-    claim(SimpleNamespace(lease=lease, spec=SimpleNamespace(name=name)))
-    return lease
 
 
 @pytest.mark.slow
@@ -145,11 +143,11 @@ async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
     for first in range(0, 3000, 500):
         with CallCounter() as counter:
             for name in map(str, range(first, first + 500)):
-                assert own_leases(name, blocks_thread=True) == []
-                leases[name] = claim_lease(name)
+                assert own_holds(name, blocks_thread=True) == []
+                leases[name] = claimed(name)
         calls.append(counter.count)
     assert calls[-1] < 1.1 * calls[1]
-    assert all(own_leases(name, blocks_thread=False) == [it] for name, it in leases.items())
+    assert all(own_holds(name, blocks_thread=False) == [it] for name, it in leases.items())
 
 
 @pytest.mark.slow
@@ -158,7 +156,7 @@ def test_the_claims_of_released_locks_do_not_accumulate() -> None:
         tracemalloc.start()
         try:
             for number in range(5000):
-                claim_lease(str(number))
+                claimed(str(number))
             return tracemalloc.get_traced_memory()[0]
         finally:
             tracemalloc.stop()

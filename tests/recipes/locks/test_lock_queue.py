@@ -22,6 +22,7 @@ from quorate.recipes.locks.lock_queue import (
     is_locked,
     list_queues,
 )
+from quorate.recipes.locks.shared_keys import HeldKey
 from quorate.store.api import framing, messages
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.api.results import RangeResult
@@ -255,6 +256,11 @@ async def test_a_waiter_keeps_waiting_when_the_waiter_ahead_times_out(
 MINE, AHEAD = item(KEY, LEASE), item(b"queue/3", 3)
 
 
+def own_hold(since: float = 0.0) -> Any:
+    """The caller's earlier, exclusive acquisition with the key AHEAD."""
+    return mock.Mock(held=True, held_key=HeldKey("a", AHEAD.key, 3, TTL_S, since, 1, 1, 3))
+
+
 def queued_again(contender: Contender) -> bool:
     core: Any = contender.spec.core
     return bool(core.grants > 1)
@@ -408,9 +414,7 @@ async def test_a_timeout_tells_a_lock_that_is_taken_from_an_outage(world: World)
     core.positions = [1]
     core.get = never
     with pytest.raises(TimeoutError) as taken:
-        await Contender(LockSpec(core, "a", TTL_S)).acquire(
-            1, own=[mock.Mock(remaining_s=TTL_S, value=AHEAD.value)]
-        )
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(1, own=[own_hold()])
     assert not isinstance(taken.value, Unavailable)
     core.grant_s = 60
     with pytest.raises(Unavailable):
@@ -447,8 +451,7 @@ async def test_a_caller_that_holds_all_permits_is_told_instead_of_waiting(world:
     core = scripted_core()
     core.read_queue.return_value = RangeResult((MINE,))
     core.get = mock.AsyncMock(return_value=AHEAD)
-    here, elsewhere = mock.Mock(value=AHEAD.value), mock.Mock(value=b"in another cluster")
-    here.remaining_s = elsewhere.remaining_s = TTL_S
+    here, elsewhere = own_hold(), own_hold(since=1.0)  # another cluster has the same key and lease
     core.positions = [1, 1, 1]
     with pytest.raises(UsageError):
         await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [here])
@@ -456,7 +459,7 @@ async def test_a_caller_that_holds_all_permits_is_told_instead_of_waiting(world:
         await Contender(LockSpec(core, "a", TTL_S)).acquire(60, [here])
     await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [elsewhere])
 
-    core.positions, here.remaining_s = [1], 0  # the caller's hold is being released
+    core.positions, here.held = [1], False  # the caller's hold is being released
     await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [here])
 
 
@@ -494,9 +497,7 @@ async def test_a_cancellation_that_coincides_with_the_timeout_is_not_swallowed(
     core.get = cancelled_twice
     contender = Contender(LockSpec(core, "a", TTL_S))
     with mock.patch.object(contender, "release"):  # which would be cancelled, too
-        acquiring = asyncio.create_task(
-            contender.acquire(1, [mock.Mock(remaining_s=TTL_S, value=AHEAD.value)])
-        )
+        acquiring = asyncio.create_task(contender.acquire(1, [own_hold()]))
         await asyncio.wait({acquiring})
     assert acquiring.cancelled()
 

@@ -116,17 +116,6 @@ async def test_breaking_a_shared_lock_evicts_its_readers_and_no_waiter(site: Sit
 
 
 @on_site
-async def test_a_task_cannot_nest_a_shared_hold_with_any_other_hold(site: Site) -> None:
-    """Two shared holds would deadlock when a writer queues between them, so they never work."""
-    for outer, inner in (READER, READER), (READER, 1), (1, READER), (3, READER), (1, 3):
-        async with lock_with(site, outer):
-            with pytest.raises(UsageError, match="'catalog'"):
-                await lock_with(site, inner).acquire()
-    async with lock_with(site, 2), lock_with(site, 3):
-        assert len(await site.client.locks()) == 2
-
-
-@on_site
 async def test_what_needs_one_holder_rejects_a_shared_lock(site: Site) -> None:
     async with lock_with(site, READER) as lock:
         with pytest.raises(UsageError, match="shared"):

@@ -22,6 +22,7 @@ from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client
 from quorate.errors import UsageError
 from quorate.recipes.locks.async_lock import AsyncLock
+from quorate.recipes.locks.lock_base import command_environment
 from quorate.recipes.locks.lock_queue import GracePeriod, QueueEntry
 from quorate.store.api.errors import LockLost, ServiceError
 from quorate.store.config.files import DEFAULT_FOLDER
@@ -70,6 +71,9 @@ def lock_command(
     lock is shared, the command receives the lock's fencing token in the environment variable
     QUORATE_FENCING_TOKEN. The token increases with each holder, so a database can reject late
     writes from former holders.
+
+    The command counts as the holder. If it asks for the same lock, it gets the shared lock at once,
+    and an error instead of the exclusive one.
 
     Signals are forwarded to the command, and its exit code is returned. If the lock is lost or this
     process is killed, the command is terminated. On Windows, the command gets no grace period.
@@ -200,7 +204,7 @@ class _LockedCommand:
         try:
             process = await asyncio.create_subprocess_exec(
                 *watchdog.resolve(self._command),
-                env={**os.environ, **token},
+                env={**os.environ, **token, **command_environment(lock)},
                 process_group=dog.pid if self._joins_watchdog else None,
             )
         except OSError as error:
