@@ -26,6 +26,7 @@ from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
 from quorate.recipes.codec import Codec, KeyCodec
 from quorate.recipes.codec.schema import Schema
 from quorate.recipes.objects.calls import idempotency
+from quorate.recipes.objects.calls.argument_digest import Digest
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit import transactions as records
 from quorate.recipes.objects.commit.deltas import Delta, apply_delta, delta_between
@@ -207,7 +208,8 @@ def _read_manifest(data: bytes) -> None:
 
 def _read_result(data: bytes) -> None:
     first = idempotency.decode_record("key", data)
-    result = idempotency._first_result("key", cast("Any", SimpleNamespace(name="add")), 1, first)
+    command = cast("Any", SimpleNamespace(name="add"))
+    result = idempotency._first_result("key", command, Digest(1, (1,)), first)
     outcomes.decode_result(Codec(Any, "the result"), result)
 
 

@@ -5,16 +5,19 @@ from collections import UserDict
 from dataclasses import dataclass
 from typing import Any
 from unittest import mock
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, Session, mapped_column
 
 from quorate import InvalidType, InvalidValue
+from quorate.recipes.objects.calls.argument_digest import Digest
 from quorate.sql import Aborted, Coordinator
 from quorate.sql.two_phase.branch import Branch, KeyLocked
 from quorate.sql.two_phase.databases import Database
 from quorate.sql.two_phase.ids import is_key_id, key_id
 from quorate.sql.two_phase.keyed_call import KeyedCall
+from support.recipes.releases import record
 from support.sql.two_phase.accounts import WITHDRAW, Accounts
 
 
@@ -44,6 +47,16 @@ def test_only_a_retry_is_skipped(accounts: Accounts, coordinator: Coordinator, p
         pay(30)
     with pytest.raises(InvalidValue, match="another function than refund"):
         refund(20)
+    assert accounts.moved() == (1, 1)
+
+
+def test_a_key_compares_the_data_that_the_sender_chose(accounts: Accounts, pay: Any) -> None:
+    """The retry's order has a new id. A refund has the same fields as an order."""
+    order, refund = (record(name, price=int, id=(UUID, uuid4)) for name in ("Order", "Refund"))
+    assert [pay(order(20)), pay(order(20))] == ["paid", None]
+    for other in order(30), refund(20), 20:
+        with pytest.raises(InvalidValue, match="other arguments"):
+            pay(other)
     assert accounts.moved() == (1, 1)
 
 
@@ -138,8 +151,8 @@ class Row(Base):
     id: Mapped[int] = mapped_column(primary_key=True)
 
 
-def id_of(*args: Any) -> str:
-    return KeyedCall.of("7", lambda tx, value: None, args, {}).id
+def id_of(*args: Any) -> list[str]:
+    return KeyedCall.of("7", lambda tx, value: None, args, {}).ids
 
 
 def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
@@ -150,13 +163,16 @@ def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
 
 
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
-    assert id_of(20) == "k1.59f7338dafe38a62a73658832481087122572335"
-    assert is_key_id(id_of(20))
+    assert id_of(20) == [
+        "k1.59f7338dafe38a62a73658832481087122572335",
+        "k1.59f7338dafe38a62a73658832482186634200111",
+    ]
+    assert all(map(is_key_id, id_of(20)))
 
 
 def test_arguments_that_cannot_be_compared_match_all_others() -> None:
-    unknown, known = KeyedCall("7", "pay", 0), KeyedCall("7", "pay", 5)
-    unknown.require_retry_of([known.id])
-    known.require_retry_of([unknown.id])
+    unknown, known = KeyedCall("7", "pay", Digest()), KeyedCall("7", "pay", Digest(5, (6,)))
+    unknown.require_retry_of(known.ids)
+    known.require_retry_of(unknown.ids)
     with pytest.raises(InvalidValue, match="another function"):
         unknown._replace(name="refund").require_retry_of([known.id])

@@ -10,6 +10,7 @@ import pytest
 import quorate
 from quorate.errors import BadMessage
 from quorate.recipes.objects.calls import idempotency
+from quorate.recipes.objects.calls.argument_digest import Digest
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import ObjectTransaction, SetValue, UpdateTable
@@ -169,7 +170,7 @@ async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> N
 def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record() -> None:
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
-        return idempotency.call_once(runner, 600, workspace, "key", command, 0, ("a", 1), {})
+        return idempotency.call_once(runner, 600, workspace, "key", command, Digest(), ("a", 1), {})
 
     state, definition = Document(), definition_of(Bank)
     runner = Runner("bank", definition)
