@@ -212,7 +212,8 @@ async def test_a_full_store_accepts_a_deletion_although_a_write_is_due(site: Sit
     """The store has no room for the new field, which a false condition would store."""
     room = await guest(site, room_with_a_time())
     await fill_store(site)
-    assert await room.read(lambda state: state.seen_at) > 0
+    with pytest.raises(quorate.StoreFull, match="seen_at"):  # a read cannot store that time either
+        await room.read(lambda state: state.seen_at)
     assert not await room.delete(when=lambda state: state.seen_at < 0)
     assert await room.delete(when=lambda state: state.seen_at > 0)
     assert await site.count() == 0

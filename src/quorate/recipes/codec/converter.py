@@ -4,7 +4,7 @@ import abc
 import enum
 import sys
 from collections import Counter, OrderedDict, defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from collections.abc import Set as AbstractSet
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -61,13 +61,13 @@ class Resolution(NamedTuple):
     Attributes:
         classes: What the schema says about each class.
         untagged: For a union that once had only one class, that class.
-        makes_defaults: Whether a missing field gets a new default, and not the stored one. That is
-            right only if the result is stored at once, because the default may vary.
+        on_new_default: If this is set, a missing field gets a new default, which may vary, and not
+            the stored one. It is told the field, and a function that returns the JSON of a default.
     """
 
     classes: dict[Converter, ResolvedClass]
     untagged: dict[Converter, Converter]
-    makes_defaults: bool = False
+    on_new_default: Callable[[object, Callable[[], bytes]], None] | None = None
 
     @property
     def has_unknown_fields(self) -> bool:

@@ -157,11 +157,15 @@ class RecordConverter(Fields):
         return instance
 
     def _missing_value(self, name: str, values: Values, context: Context | None, depth: int) -> Any:
-        if context and not context.resolution.makes_defaults:
+        key, notify = self._stored_names[name], context and context.resolution.on_new_default
+        if context and not notify:
             defaults = context.resolution.classes[self].defaults
-            if (key := self._stored_names[name]) in defaults:
+            if key in defaults:
                 return self.fields[key].load(defaults[key], context, depth)
         elif make_default := self._declarations[name].make_default:
+            if notify and self._declarations[name].factory is not None:
+                dump = self.fields[key].dump
+                notify((self, name), lambda: to_json(dump(make_default(values), None, depth)))
             return make_default(values)
         raise Mismatch(_MISSING)
 

@@ -251,7 +251,8 @@ def test_an_unrelated_migration_does_not_hide_a_rename(is_nested: bool) -> None:
 
 @on_site
 async def test_a_read_migrates_a_private_copy_once_for_each_state(site: Site) -> None:
-    """A script on a branch reads in every way, while the running release goes on depositing."""
+    """A script on a branch reads in every way, while the running release goes on depositing. The
+    migration runs twice for each state, to show that its result does not vary."""
     runs = []
 
     def counted(data: dict[str, Any]) -> None:
@@ -264,13 +265,13 @@ async def test_a_read_migrates_a_private_copy_once_for_each_state(site: Site) ->
     revision, changes = (await site.client.info()).revision, new.changes()
     assert [await new.read(cents), await new.read_local(cents)] == [100, 100]
     assert await new.wait_until(cents) == (await anext(changes)).state.cents["a"] == 100
-    assert (len(runs), (await site.client.info()).revision) == (1, revision)
+    assert (len(runs), (await site.client.info()).revision) == (2, revision)
 
     waiting = asyncio.create_task(new.wait_until(lambda ledger: cents(ledger) == 200))
     await asyncio.sleep(1)
     assert await deposit(old) == 2
     assert await waiting
-    assert ((await anext(changes)).state.cents, len(runs)) == ({"a": 200}, 2)
+    assert ((await anext(changes)).state.cents, len(runs)) == ({"a": 200}, 4)
 
     # The first call commits the migration. The stream starts over, and then has changes again.
     await (await site.open(kind)).call(Ledger.add, 1)

@@ -142,24 +142,11 @@ async def test_a_stored_default_outlives_a_change_of_the_default(site: Site) -> 
 
 
 @on_site
-async def test_a_default_that_varies_is_stored_by_the_first_call(site: Site) -> None:
-    """A read stores nothing. The call stores the value that its process has already shown."""
-    await (await site.open(release(count=(int, int)))).call(Script.run, repr)
-    kind = release(count=(int, int), id=(UUID, uuid4))
-    one, other = await site.open(kind), await site.open(kind)
-    shown = await one.read_local(repr)
-    assert await one.read(repr) == shown
-    assert await site.state() == {"count": 0}
-    await one.call(Script.run, repr)
-    assert await other.read(repr) == shown
-
-
-@on_site
 async def test_a_read_that_stores_a_default_stores_none_of_its_own_lookups(site: Site) -> None:
     votes = (defaultdict[str, int], lambda: defaultdict(int))
     await (await site.open(release(votes=votes))).call(Script.run, lambda it: it.votes.update(a=1))
     new = await site.open(release(votes=votes, id=(UUID, uuid4)))
-    assert await new.read(lambda it: it.votes["nobody"]) == 0
+    assert await new.read(lambda it: it.id and it.votes["nobody"]) == 0
     assert await new.read(lambda it: dict(it.votes)) == {"a": 1}
 
 
@@ -183,12 +170,6 @@ async def test_an_unrelated_class_cannot_open_an_object(site: Site) -> None:
     await deposit(await site.open())
     with pytest.raises(InvalidType, match="is a Bank, got Script"):
         await site.open(Script)
-
-
-@on_site
-async def test_the_first_call_stores_the_default_that_its_process_has_shown(site: Site) -> None:
-    shop = await site.open(release(id=(UUID, uuid4)))
-    assert await shop.read(lambda it: it.id) == await shop.call(Script.run, lambda it: it.id)
 
 
 def test_adding_or_removing_a_field_causes_no_warning(caplog: pytest.LogCaptureFixture) -> None:
@@ -230,11 +211,6 @@ def test_a_shared_value_is_used_neither_for_a_workspace_nor_after_its_deletion()
         assert reader.read(source, lambda it: len(it.notes), (), {}) == length
     del state.fields["notes"]
     assert reader.read(state, lambda it: it.notes, (), {}) == []
-
-
-def test_a_varying_default_of_a_new_object_is_shown_without_a_write() -> None:
-    reader = runner_of(release(id=(UUID, uuid4)))
-    assert isinstance(reader.read(Document(), lambda it: it.id, (), {}), UUID)
 
 
 @pytest.mark.parametrize("clears", [False, True])

@@ -260,8 +260,8 @@ class TentativeLog:
         self._state = None
         self._base = self._document.version
         self._rebuild_at = math.inf  # `note_committed_read` may lower this during the rebuild
-        state = Workspace(self._document.clone())
-        self._runner.migrate(state)
+        state = Workspace(self._runner.migrated(self._document).clone())
+        is_unsettled = bool(self._runner.unsettled_fields(self._document))
         slice_ends_at = began_at + SLICE_S
         for call in list(self._journal.pending.values()):
             self._run(state, call.command, call.arguments)
@@ -270,7 +270,8 @@ class TentativeLog:
                 slice_ends_at = self._loop.time() + SLICE_S
         self._state = state
         due_at = began_at + (self._loop.time() - began_at) / REBUILD_SHARE
-        self._rebuild_at = min(self._rebuild_at, due_at)
+        # Once a varying default is stored, no read may show the value that this state has made up.
+        self._rebuild_at = 0.0 if is_unsettled else min(self._rebuild_at, due_at)
         return state
 
     # Committing.
