@@ -97,7 +97,7 @@ async def finish(core: ClientCore) -> None:
     """Trim the logs of a client's open copies, and reclaim some space if it is low."""
     if core.closed or not core.has_written_objects or core.loop is not asyncio.get_running_loop():
         return
-    schedule = _schedules.get(core.when_closed())
+    connection = core.when_closed()
 
     # The copies are not closed here, but stop with the connection. Another task may enter
     # `async with client` in the meantime, which keeps the connection open. If the copies were
@@ -107,5 +107,5 @@ async def finish(core: ClientCore) -> None:
     with contextlib.suppress(TimeoutError):
         async with asyncio.timeout(min(core.timeout, CLOSE_S_MAX)):
             await asyncio.gather(*(work() for work in core.open_copies), return_exceptions=True)
-            if schedule is not None and core.is_connected:
+            if (schedule := _schedules.get(connection)) is not None and core.is_connected:
                 await schedule.finish()

@@ -46,6 +46,8 @@ class StoreTarget(ABC):
             queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
         has_slow_renewals: Whether the renewal of a lease takes several requests in a row. It then
             gets the time that the lease has left, if that is more than the client's timeout.
+        meters_keys: Whether the store knows the size of a range of keys, and says in the result of
+            a write when space is low. If not, it only tells its total usage when it is asked.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
         job_records_max: How many records of its runs each job keeps.
@@ -58,6 +60,7 @@ class StoreTarget(ABC):
     has_sessions = True
     has_queue_watches = True
     has_slow_renewals = False
+    meters_keys = True
     renewal_validity_s = math.inf
     job_records_max = 100
     remedies: Mapping[HealthReason, str] = MappingProxyType({})

@@ -580,7 +580,8 @@ async def test_a_sweeper_returns_for_an_unreadable_object_but_not_a_deleted_one(
 @on_site
 async def test_a_store_without_sizes_is_swept_by_counting_the_keys_of_objects(site: Site) -> None:
     await make_calls(site, "a")
-    site.patch(ClientCore, "space", mock.AsyncMock(side_effect=quorate.Unsupported("as on etcd")))
+    site.patch(site.log.core.target, "meters_keys", False)
+    site.patch(ClientCore, "space", mock.AsyncMock(return_value=Space("", 1.0, is_own=True)))
     with spy(ClientCore, "page") as page:
         assert await reclamation.reclaim_space(site.log.core, 5)
     assert all(call.args[1].start for call in page.call_args_list)

@@ -32,6 +32,10 @@ ROOM_SHARE = 1 / 5
 stores a snapshot, the store also has its former snapshot, and a log of about the same size."""
 SLACK = 1.125
 """Keys are forgotten once they exceed a limit by this factor, so that they go in batches."""
+REMEDY = (
+    "raise the quota with `quorate limits --quota`, or pass the idempotency_ttl that you need to "
+    "replicated()"
+)
 
 
 class Allowance(NamedTuple):
@@ -50,7 +54,7 @@ class Allowance(NamedTuple):
             share -= (1 - share) * max(space.size_bytes - state_bytes, 0) / space.free_bytes
         step = min(max((share - SHORT_SHARE) / (SHORTEST_SHARE - SHORT_SHARE), 0), 1)
         retention_s = DEFAULT_RETENTION_S * (RETENTION_MIN_S / DEFAULT_RETENTION_S) ** step
-        room_bytes = max(space.free_bytes, 0) + space.size_bytes
+        room_bytes = max(space.free_bytes, 0) + max(space.size_bytes, state_bytes)
         # Without any shortage, a table that outlives the day is left to expire as a whole.
         return cls(retention_s if step else math.inf, ROOM_SHARE * room_bytes / SLACK)
 
@@ -123,8 +127,7 @@ def report_forgotten_keys(core: ClientCore, name: str, document: Document) -> No
             HealthReason.KEYS_FORGOTTEN,
             f"the store is short of room, so object {name!r} has forgotten keys after "
             f"{notice.kept_s // 60:,} minutes instead of a day, and a later retry runs again",
-            "raise the quota with `quorate limits --quota`, or pass the idempotency_ttl that you "
-            "need to replicated()",
+            core.target.remedies.get(HealthReason.KEYS_FORGOTTEN, REMEDY),
             until=notice.until,
         )
 

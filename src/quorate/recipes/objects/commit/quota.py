@@ -4,7 +4,7 @@ import math
 
 from quorate._util.sizes import format_size
 from quorate.recipes.state_machines.log import MachineLog
-from quorate.store.api.errors import QuotaExceeded, StoreFull, Unsupported
+from quorate.store.api.errors import QuotaExceeded, StoreFull
 
 
 async def require_quota_for(log: MachineLog, size_bytes: int) -> None:
@@ -13,10 +13,9 @@ async def require_quota_for(log: MachineLog, size_bytes: int) -> None:
     Its parts would otherwise fill the store, and the writes of all other programs would fail until
     those parts are discarded.
     """
-    try:
-        space = await log.core.space()
-    except Unsupported:  # etcd does not tell its quota
+    if not log.core.target.meters_keys:  # the quota of etcd may be only an assumption
         return
+    space = await log.core.space()
     if size_bytes <= space.free_bytes:
         return
     error, whose, command = StoreFull, "the store", "quorate limits --quota"

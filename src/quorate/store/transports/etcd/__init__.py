@@ -5,8 +5,9 @@ Read `transport` first.
 `transport` receives Quorate's commands, and `translation` turns them into etcd's requests. `kv`,
 `leases`, `ttl_keys`, `queues` and `watches` make the calls; all watches share a `watch_stream`.
 `channel` chooses a member and retries, over the HTTP/2 `member_connection`; `errors` classifies
-etcd's errors. `store_id` keeps the id on which fencing tokens are based, and `member_status` serves
-`quorate status`. A "member" may also be a proxy, such as nginx or `etcd grpc-proxy`.
+etcd's errors. `store_id` keeps the id on which fencing tokens are based, `space` measures the room
+that is left, and `member_status` serves `quorate status`. A "member" may also be a proxy, such as
+nginx or `etcd grpc-proxy`.
 
 etcd has no client sessions, so it cannot recognize a duplicate request. The invariants are:
 

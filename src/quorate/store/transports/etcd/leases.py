@@ -9,11 +9,13 @@ from functools import partial
 from typing import Any
 
 from quorate.store.api.errors import (
+    Code,
     LeaseExpired,
     OutcomeUnknown,
     PermissionDenied,
     ServiceError,
     Unavailable,
+    error_for,
 )
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
@@ -76,6 +78,14 @@ class EtcdLeases:
         except OutcomeUnknown:
             await self.clean_up(partial(self.revoke, lease), deadline)
             raise
+
+    async def claim(self, lease: int, ttl_ms: int, deadline: float) -> None:
+        """Grant a lease whose id other clients choose too. Raises RequestFailed if it is in use."""
+        request = schema.LeaseGrantRequest(TTL=math.ceil(ttl_ms / 1000), ID=lease)
+        try:
+            await self._keys.call(Method.LEASE_GRANT, request, deadline)
+        except LeaseExists:
+            raise error_for(Code.LEASE_EXISTS) from None
 
     async def clean_up(self, work: Callable[[float], Awaitable[object]], deadline: float) -> None:
         """Run `work`, which takes its own deadline and revokes leases, in the background.

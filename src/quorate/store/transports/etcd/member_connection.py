@@ -166,7 +166,7 @@ class GrpcConnection(tls.ProgressProtocol):
         host, port = address(endpoint)
         protocol: asyncio.Protocol = connection
         if url.uses_tls:
-            protocol = tls.TlsLayer(connection, _context(url), host, on_error=connection._on_tls)
+            protocol = tls.TlsLayer(connection, tls_context(url), host, on_error=connection._on_tls)
         await connect_tcp(protocol, (host, port))
         return connection
 
@@ -395,7 +395,7 @@ class GrpcConnection(tls.ProgressProtocol):
         del self._uploads[stream.id]
 
 
-def _context(url: EtcdUrl) -> ssl.SSLContext:
+def tls_context(url: EtcdUrl) -> ssl.SSLContext:
     """Create a context for one connection, so that renewed files take effect. Raises TlsError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.minimum_version = ssl.TLSVersion.TLSv1_2  # etcd 3.4 has nothing newer

@@ -27,6 +27,10 @@ class EtcdCluster(StoreTarget):
     remedies = {  # noqa: RUF012 (the base class declares it read-only)
         HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
         HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
+        HealthReason.KEYS_FORGOTTEN: (
+            "compact etcd's history or raise its --quota-backend-bytes, or pass the "
+            "idempotency_ttl that you need to replicated()"
+        ),
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: (
             "grant the permission with `etcdctl role grant-permission`, and restart this program"
@@ -36,6 +40,7 @@ class EtcdCluster(StoreTarget):
     }
     has_queue_watches = False
     has_slow_renewals = True
+    meters_keys = False
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url

@@ -1,0 +1,167 @@
+"""Idempotency keys with the default retention never raise etcd's alarm."""
+
+import asyncio
+import contextlib
+import time
+from dataclasses import dataclass
+from unittest import mock
+
+import pytest
+
+import quorate
+from quorate.client.async_client import core_of
+from quorate.recipes.objects.maintenance import reclamation
+from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
+from quorate.store.api.errors import PermissionDenied
+from quorate.store.api.messages import Revoke
+from quorate.store.etcd.schema import Method
+from quorate.store.transports.etcd import space
+from quorate.store.transports.etcd.channel import Channel
+from support.recipes.objects import KillableClient
+from support.servers.etcd import Etcd
+from support.waiting import HANG_S
+
+pytestmark = pytest.mark.external
+
+QUOTA_BYTES = 12 << 20
+RECEIPT_BYTES = 50_000
+
+
+@dataclass
+class Till:
+    sales: int = 0
+
+    @quorate.command
+    def sell(self) -> str:
+        self.sales += 1
+        return str(self.sales).ljust(RECEIPT_BYTES)
+
+
+@dataclass
+class Page:
+    text: str = ""
+
+    @quorate.command
+    def fill(self) -> None:
+        self.text = "x" * 200_000
+
+
+async def sell(till, key):
+    return int(await till.call_idempotent(str(key), Till.sell))
+
+
+async def sell_for_hours(url, monkeypatch, calls):
+    """Make a call each minute. Returns the results of retries of the first and the last call."""
+    real_time = time.time
+    async with quorate.AsyncClient(url, timeout=HANG_S) as client:
+        till = client.replicated("till", Till)
+        for number in range(1, calls + 1):
+            monkeypatch.setattr(time, "time", lambda skipped_s=60 * number: real_time() + skipped_s)
+            assert await sell(till, number) == number
+            if number % 10 == 0:
+                await client.compact(await client.put("another program", "1"))
+        return await sell(till, 1), await sell(till, calls), client.health().problems
+
+
+def test_keys_are_forgotten_before_a_small_etcd_is_full(monkeypatch):
+    """The results of 300 calls take 15 MB, and the quota is 12 MiB."""
+    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+        first, last, [problem] = asyncio.run(sell_for_hours(etcd.url, monkeypatch, 300))
+        assert etcd.ctl("alarm", "list") == ""
+    assert (first, last, problem.reason) == (301, 300, quorate.HealthReason.KEYS_FORGOTTEN)
+    assert "--quota-backend-bytes" in problem.remedy
+
+
+def test_keys_stay_in_an_etcd_that_has_room(etcd, monkeypatch):
+    """The results of 120 calls take 6 MB of the default quota in two hours."""
+    first, last, problems = asyncio.run(sell_for_hours(etcd.url, monkeypatch, 120))
+    assert (first, last, len(problems)) == (1, 120, 0)
+
+
+async def quota_of(url):
+    async with quorate.AsyncClient(url, timeout=HANG_S) as client:
+        found = await core_of(client).space()
+    assert found.used_share > 0
+    return round(found.free_bytes / (space.USABLE_SHARE - found.used_share), -3)
+
+
+def test_the_quota_is_found_with_tls_and_by_a_user_who_is_denied_the_status(monkeypatch):
+    real_call = Channel.call
+
+    async def deny_status(channel, method, *args, **kwargs):
+        if method is Method.STATUS:
+            raise PermissionDenied("only root may ask")
+        return await real_call(channel, method, *args, **kwargs)
+
+    monkeypatch.setattr(space, "SMALL_BYTES", 0)
+    monkeypatch.setattr(space, "METRICS_TIMEOUT_S", HANG_S)
+    with Etcd(tls=True, auth=True, quota_backend_bytes=QUOTA_BYTES) as etcd:
+        etcd.add_user("ada", "secret", "quorate/")
+        assert asyncio.run(quota_of(etcd.url_for("ada:secret"))) == round(QUOTA_BYTES, -3)
+        monkeypatch.setattr(Channel, "call", deny_status)
+        assert asyncio.run(quota_of(etcd.url_for("ada:secret"))) == round(QUOTA_BYTES, -3)
+
+
+@pytest.mark.parametrize("response", [ConnectionResetError(), b"HTTP/1.0 404 Not Found\r\n\r\n"])
+def test_the_default_quota_is_assumed_if_a_proxy_hides_the_metrics(etcd, monkeypatch, response):
+    monkeypatch.setattr(space, "SMALL_BYTES", 0)
+    monkeypatch.setattr(space.SpaceMeter, "_get_metrics", mock.AsyncMock(side_effect=[response]))
+    assert asyncio.run(quota_of(etcd.url)) == round(space.DEFAULT_QUOTA_BYTES, -3)
+
+
+def test_one_process_sweeps_at_a_time(etcd, monkeypatch):
+    async def acquire_twice():
+        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+            return [await SweepLease(core_of(client), "").acquire() for _ in range(2)]
+
+    monkeypatch.setattr("quorate.recipes.objects.maintenance.sweep_lease.TTL_S", HANG_S)
+    assert asyncio.run(acquire_twice()) == [True, False]
+
+
+def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monkeypatch):
+    """Each program calls an object of its own, so only a sweep can reach the earlier keys. The
+    results of 36 programs take 7.2 MB within six hours, and the quota is 6 MiB."""
+    real_time = time.time
+    monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 200_000)
+    monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
+    monkeypatch.setattr("quorate.recipes.objects.maintenance.reclamation.SWEEP_S", HANG_S)
+
+    async def program(number):
+        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+            await client.compact(await client.put("another program", "1"))
+            # The lease of the last sweep would have expired in the ten minutes that are skipped.
+            await core_of(client).write(Revoke(SweepLease(core_of(client), "")._id))
+            till = client.replicated(f"till {number}", Till)
+            await sell(till, "key")
+
+    with Etcd(quota_backend_bytes=6 << 20) as etcd:
+        for number in range(36):
+            monkeypatch.setattr(time, "time", lambda skipped=600 * number: real_time() + skipped)
+            asyncio.run(program(number))
+        assert etcd.ctl("alarm", "list") == ""
+
+
+@pytest.mark.parametrize(("objects", "is_swept"), [(35, False), (48, True)])
+def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept):
+    """Each object has 200 kB in its log, so 35 take 56 % of the quota, and 48 take 77 %. Nobody
+    compacts the history. A snapshot of each would double the usage."""
+    monkeypatch.setattr(reclamation, "SWEEP_S", HANG_S)
+
+    async def sweep():
+        async with contextlib.AsyncExitStack() as stack:
+            client = KillableClient(etcd.url, timeout=HANG_S)
+            stack.push_async_callback(client.close)  # which stores no snapshots
+            core, handles = core_of(client), []
+            for number in range(objects):
+                handles.append(client.replicated(f"page {number}", Page))
+                await handles[-1].call(Page.fill)
+            await asyncio.to_thread(etcd.ctl, "defrag")  # which commits the size of the database
+            before = (await core.space()).used_share
+            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
+            await asyncio.to_thread(etcd.ctl, "defrag")
+            return before, (await core.space()).used_share
+
+    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+        before, after = asyncio.run(sweep())
+        assert etcd.ctl("alarm", "list") == ""
+    assert (before > 0.5, after > before + 0.01) == (True, is_swept)
