@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 import quorate
+from quorate.recipes.objects.offline.destination import DESTINATION_FILE
 from quorate.sql import FileDirectory
 from support.compatibility.recipes import BRANCH, TEA, UNREACHABLE, Article, Shop, group_keys
 from support.compatibility.versions import VERSIONS, recorded
@@ -46,6 +47,13 @@ def test_an_object_and_its_offline_directory_go_on(
         offline.replicated("shop", Shop, offline_directory=tmp_path) as shop,
     ):
         assert shop.read_tentative(Shop.summary) == expected["tentative state"]
+    # This store has the recorded keys, but another id, as after a restore.
+    with (
+        pytest.raises(quorate.UsageError, match="1 pending call"),
+        client.replicated("shop", Shop, offline_directory=tmp_path) as shop,
+    ):
+        shop.read(Shop.summary)
+    (tmp_path / DESTINATION_FILE).unlink()
     with client.replicated("shop", Shop, offline_directory=tmp_path) as shop:
         assert shop.read(Shop.summary) == expected["tentative state"]
         first, failed, pending = shop.tentative_calls()

@@ -83,11 +83,11 @@ def test_the_files_of_a_cluster_are_private(shared: Path) -> None:
 
 def test_existing_files_of_a_journal_become_private(shared: Path) -> None:
     journal = shared / "journal"
-    CallJournal(journal, "counter").close()
+    CallJournal(journal, "counter", "n1:7001").close()
     (journal / DATABASE_FILE).chmod(0o666)
     for suffix in "-wal", "-shm":
         (journal / (DATABASE_FILE + suffix)).write_bytes(b"\0")
-    opened = CallJournal(journal, "counter")
+    opened = CallJournal(journal, "counter", "n1:7001")
     assert exposed(journal) == {}
     opened.close()
 
@@ -98,12 +98,12 @@ def test_a_journal_rejects_the_file_of_another_user(shared: Path) -> None:
         return mock.Mock(st_mode=status.st_mode, st_ino=status.st_ino, st_uid=status.st_uid + 1)
 
     fstat = os.fstat
-    CallJournal(shared / "journal", "counter").close()
+    CallJournal(shared / "journal", "counter", "n1:7001").close()
     with (
         mock.patch.object(os, "fstat", of_another_user),
         pytest.raises(quorate.UsageError, match=DATABASE_FILE),
     ):
-        CallJournal(shared / "journal", "counter")
+        CallJournal(shared / "journal", "counter", "n1:7001")
 
 
 def test_new_parents_are_protected_and_a_sticky_directory_is_left_alone(shared: Path) -> None:

@@ -66,6 +66,11 @@ class StoreTarget(ABC):
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
     has_replicas = False
 
+    @property
+    def address(self) -> str:
+        """Where the store is, whatever the credentials and the order of the endpoints are."""
+        return ",".join(sorted(self.endpoints))
+
     # For clients.
 
     @abstractmethod

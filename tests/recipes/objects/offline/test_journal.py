@@ -28,7 +28,7 @@ from support.waiting import HANG_S
 
 
 def open_journal(site: Site) -> CallJournal:
-    journal = CallJournal(site.world.host("app").directory / "journal", "bank")
+    journal = CallJournal(site.world.host("app").directory / "journal", "bank", "n1:7001")
     site.stack.callback(journal.close)
     return journal
 
@@ -104,9 +104,9 @@ def test_closing_releases_the_directory_although_a_child_has_its_descriptor(
 
     monkeypatch.setattr(file_locks, "open_directory_lock", open_and_inherit)
     with contextlib.ExitStack() as inherited:
-        with contextlib.closing(CallJournal(tmp_path, "bank")) as first:
+        with contextlib.closing(CallJournal(tmp_path, "bank", "n1:7001")) as first:
             pass
-        with contextlib.closing(CallJournal(tmp_path, "bank")) as second:
+        with contextlib.closing(CallJournal(tmp_path, "bank", "n1:7001")) as second:
             assert second.id == first.id
 
 
@@ -123,16 +123,16 @@ async def test_a_discarded_attempt_is_gone_after_a_restart(site: Site) -> None:
 
 def test_only_the_owner_can_read_a_new_or_an_existing_database(tmp_path: Path) -> None:
     for _ in range(2):
-        with contextlib.closing(CallJournal(tmp_path, "bank")):
+        with contextlib.closing(CallJournal(tmp_path, "bank", "n1:7001")):
             assert {file.stat().st_mode & 0o077 for file in tmp_path.glob("calls.*")} == {0}
         (tmp_path / "calls.sqlite3").chmod(0o644)
 
 
 def test_neither_a_closed_nor_a_rejected_directory_keeps_a_descriptor(tmp_path: Path) -> None:
     with spy(file_locks, "try_lock") as try_lock:
-        journal = CallJournal(tmp_path, "bank")
+        journal = CallJournal(tmp_path, "bank", "n1:7001")
         with pytest.raises(UsageError):
-            CallJournal(tmp_path, "bank")
+            CallJournal(tmp_path, "bank", "n1:7001")
         journal.close()
     assert try_lock.call_count == 2
     for call in try_lock.call_args_list:
@@ -153,21 +153,21 @@ def fork(function):
     return lambda: (os.write(writer, b"."), os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))[1]
 
 def save_and_die():
-    journal = CallJournal(directory, "bank")
+    journal = CallJournal(directory, "bank", "n1:7001")
     journal._write([("INSERT INTO calls VALUES (1, 'deposit', '', '')", ())])
     os._exit(0)
 
 def try_to_open():
     with contextlib.suppress(UsageError):
-        CallJournal(directory, "bank")
+        CallJournal(directory, "bank", "n1:7001")
         return 0
     return 7
 
 directory = pathlib.Path(sys.argv[1])
-journal = CallJournal(directory, "bank")
+journal = CallJournal(directory, "bank", "n1:7001")
 run_early_child = fork(try_to_open)
 journal.close()
-print(fork(save_and_die)(), run_early_child(), len(CallJournal(directory, "bank").pending))
+print(fork(save_and_die)(), run_early_child(), len(CallJournal(directory, "bank", "").pending))
 """
 
 

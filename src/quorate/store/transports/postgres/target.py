@@ -52,6 +52,11 @@ class PostgresDatabase(StoreTarget):
         self.endpoints = self.url.endpoints
         self._file = file
 
+    @property
+    def address(self) -> str:
+        # One server may have the databases of both production and staging.
+        return f"{super().address}/{self.name.split('/', 3)[-1]}"
+
     def location(self) -> str | PostgresUrl:
         return self._file or self.url
 
