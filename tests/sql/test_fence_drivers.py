@@ -1,6 +1,7 @@
 """The fence with every supported way to connect to a database."""
 
 import asyncio
+import contextlib
 import re
 import threading
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -146,7 +147,9 @@ def test_a_task_that_forgets_await_commits_nothing(
 def test_different_locks_never_wait_for_each_other(
     name: str, request: pytest.FixtureRequest
 ) -> None:
-    """All transactions are past their fence at the same time, with new rows and with old ones."""
+    """All transactions are past their fence at the same time, with new rows and with old ones.
+
+    In some turns the tokens have no lineage, and in some they are those of readers."""
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
     run(prepare)
     together = threading.Barrier(WORKERS, timeout=HANG_S)
@@ -158,7 +161,8 @@ def test_different_locks_never_wait_for_each_other(
 
     with ThreadPoolExecutor(WORKERS) as pool:
         for turn in range(10):  # half of the locks were also used in the turn before
-            locks = [Held(5, f"order/{2 * turn + worker:02}", 1) for worker in range(WORKERS)]
+            names = [f"order/{2 * turn + worker:02}" for worker in range(WORKERS)]
+            locks = [Held(5, name, 1 if turn % 3 else None, turn % 4 == 3) for name in names]
             list(pool.map(run, [partial(work, lock) for lock in locks]))
     assert len(run(posted)) == 10 * WORKERS
 
@@ -187,9 +191,10 @@ def test_workers_that_start_together_need_no_retry(
     assert len(run(posted)) == 5 * WORKERS
 
 
+@pytest.mark.parametrize("shared", [False, True])
 @pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
 def test_an_old_snapshot_does_not_hide_a_later_holder(
-    kind: str, request: pytest.FixtureRequest
+    kind: str, shared: bool, request: pytest.FixtureRequest
 ) -> None:
     database: Database = request.getfixturevalue(kind)
     with database.connect() as former, database.connect() as later:
@@ -197,7 +202,46 @@ def test_an_old_snapshot_does_not_hide_a_later_holder(
         fence(former, Held(5))
         former.commit()
         former.cursor().execute("SELECT * FROM quorate_fence")
-        fence(later, Held(7))
+        fence(later, Held(7, shared=shared))
         later.commit()
         with pytest.raises(Fenced):
             fence(former, Held(5))
+
+
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
+def test_readers_and_writers_reject_each_others_predecessors(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """The writer 5 was frozen before its first transaction, so only the readers can keep it out.
+
+    The second 8 is a reader inside the writer 8."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    reader, writer = (partial(Held, lineage=1, shared=shared) for shared in (True, False))
+    for lock in reader(7), reader(4), writer(5), writer(8), reader(7), reader(8), writer(8):
+        with contextlib.suppress(Fenced):
+            run(partial(post, lock))
+    with pytest.raises(ForeignToken):
+        run(partial(post, reader(9, lineage=2)))
+    with pytest.raises(UsageError, match=r"fence\(\)"):
+        run(partial(post, reader(9)), begin=False)
+    assert run(posted) == [4, 7, 8, 8, 8]
+
+
+@pytest.mark.parametrize("name", driver_cases(["psycopg", "pymysql", "pymysql-mysql"]))
+def test_readers_do_not_wait_for_each_other(name: str, request: pytest.FixtureRequest) -> None:
+    """After a writer, the first transactions of four readers are past the fence at the same time.
+
+    Two of them have the same token, as nested readers do."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    run(partial(post, Held(1, lineage=1)))
+    together = threading.Barrier(WORKERS, timeout=HANG_S)
+
+    async def work(token: int, connection: Any) -> None:
+        await post(Held(token, lineage=1, shared=True), connection)
+        together.wait()
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        list(pool.map(run, [partial(work, token) for token in (2, 3, 3, 4)]))
+    assert run(posted) == [1, 2, 3, 3, 4]

@@ -33,13 +33,13 @@ def try_lock(fd: int, *, shared: bool = False) -> bool:
     return True
 
 
-def lock(fd: int) -> None:
+def lock(fd: int, *, shared: bool = False) -> None:
     """Like `try_lock`, but wait for as long as necessary."""
     if sys.platform == "win32":
-        while not try_lock(fd):  # Ctrl-C could not interrupt a wait in the kernel
+        while not try_lock(fd, shared=shared):  # Ctrl-C could not interrupt a wait in the kernel
             time.sleep(POLL_S)
     else:
-        fcntl.flock(fd, fcntl.LOCK_EX)
+        fcntl.flock(fd, fcntl.LOCK_SH if shared else fcntl.LOCK_EX)
 
 
 def unlock(fd: int) -> None:

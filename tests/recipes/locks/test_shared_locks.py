@@ -120,8 +120,23 @@ async def test_what_needs_one_holder_rejects_a_shared_lock(site: Site) -> None:
     async with lock_with(site, READER) as lock:
         with pytest.raises(UsageError, match="shared"):
             await lock.publish("value")
-        with pytest.raises(UsageError, match="shared"):
-            quorate.fence_headers(lock)
+
+
+@on_site
+async def test_the_writes_of_readers_are_fenced_side_by_side(site: Site) -> None:
+    """A fence for keys, and one in another process, treats a semaphore like a shared lock."""
+    for permits in READER, 2:
+        locks = [lock_with(site, permits) for _ in range(2)]
+        for lock in locks:
+            assert await asyncio.create_task(lock.acquire())
+        for lock in locks[::-1]:
+            assert "Fencing-Shared" in quorate.fence_headers(lock)
+            with lock.fenced():
+                await site.client.put("row", "")
+        await site.client.break_lock("catalog")
+        for lock in locks:
+            with pytest.raises(quorate.LockLost), lock.fenced():
+                await site.client.put("row", "")
 
 
 def test_shared_must_be_a_bool_and_survives_pickling(tmp_path: Path) -> None:

@@ -65,3 +65,5 @@ class Held(msgspec.Struct):
     token: int
     name: str = "ledger"
     lineage: int | None = None
+    shared: bool = False
+    held: bool = True

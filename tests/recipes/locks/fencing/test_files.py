@@ -1,22 +1,27 @@
 """The fence for files and for HTTP requests."""
 
 import asyncio
+import contextlib
 import fcntl
 import os
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import pytest
 
-from quorate import Fenced, ForeignToken, ShardRun, fence_file, fence_headers
+from quorate import Client, Fenced, ForeignToken, ShardRun, fence_file, fence_headers
+from quorate.client.async_client import core_of
+from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
+from quorate.recipes.jobs.state import SHARDS_MAX
 from quorate.recipes.locks.fencing import files
 from quorate.recipes.locks.fencing.files import TokenFile
 from quorate.testing import shard_run
 from support.client.helpers import Held
-from support.waiting import HANG_S
+from support.waiting import HANG_S, wait_until
 
 
 def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:
@@ -196,3 +201,52 @@ def test_a_thread_that_has_left_the_block_is_no_longer_its_user(tmp_path: Path) 
         pass
     with mock.patch.object(TokenFile, "try_lock", return_value=False), fence_file(path, Held(5)):
         assert Path(f"{path}.fence").exists()
+
+
+def test_readers_share_a_file_and_they_and_writers_reject_each_others_predecessors(
+    tmp_path: Path,
+) -> None:
+    """The writer 5 was frozen before its first block, so only the readers can keep it out."""
+
+    def passes(token: int, *, shared: bool = False) -> bool:
+        with contextlib.suppress(Fenced), fence_file(path, Held(token, shared=shared)):
+            return True
+        return False
+
+    path = tmp_path / "report"
+    with fence_file(path, Held(7, lineage=1, shared=True)):
+        assert passes(4, shared=True)
+    assert [passes(token) for token in (5, 7, 8)] == [False, True, True]
+    assert [passes(token, shared=True) for token in (7, 8, 9)] == [False, True, True]
+    with fence_file(tmp_path / "new", Held(7, lineage=1, shared=True)):
+        pass
+    with pytest.raises(ForeignToken), fence_file(tmp_path / "new", Held(9, lineage=2, shared=True)):
+        pass
+
+
+def test_the_token_of_a_reader_has_room_beside_all_shards_and_rejects_none(tmp_path: Path) -> None:
+    run = shard_run(shard=SHARDS_MAX - 1, shards=SHARDS_MAX)
+    for lock in run, Held(run.token + 1, shared=True), run:
+        with fence_file(tmp_path / "index", lock):
+            pass
+
+
+def test_a_holder_that_waits_for_the_block_of_a_former_one_reports_that(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    """Nobody asks for the health report at first, so a renewal of the lock must log the wait."""
+
+    def write() -> None:
+        with fence_file(tmp_path / "report", lock):
+            pass
+
+    monkeypatch.setattr(files, "GRACE_S", 0.1)
+    with Client(tmp_path / "store", timeout=30) as client, ThreadPoolExecutor(1) as pool:
+        with client.lock("report", ttl=600) as lock:
+            with fence_file(tmp_path / "report", Held(1)):
+                successor = pool.submit(write)
+                renew = core_of(loop_of(client)._client).note_renewal
+                wait_until(lambda: renew() or str(tmp_path / "report") in caplog.text)
+                assert [it.reason for it in client.health().problems] == ["fence_blocked"]
+            successor.result()
+        assert not client.health().problems

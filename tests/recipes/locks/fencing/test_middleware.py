@@ -166,3 +166,15 @@ def test_a_websocket_is_passed_on_untouched(tmp_path: Path) -> None:
     scope = {"type": "websocket", "headers": [(b"fencing-token", b"invalid")]}
     asyncio.run(FenceMiddleware(app, tmp_path)(scope, receive, send))
     app.assert_called_once_with(scope, receive, send)
+
+
+def test_readers_are_served_together_and_reject_a_former_writer(tmp_path: Path) -> None:
+    async def statuses(*locks: Held) -> list[int]:
+        responses = await asyncio.gather(*(ask(app, fence_headers(lock)) for lock in locks))
+        return [status for status, _ in responses]
+
+    app = FenceMiddleware(ledger := Ledger(), tmp_path)
+    readers = Held(7, shared=True), Held(6, shared=True)
+    assert (asyncio.run(statuses(*readers)), ledger.most) == ([200, 200], 2)
+    assert asyncio.run(statuses(Held(5), Held(8))) == [412, 200]
+    assert asyncio.run(statuses(*readers)) == [412, 412]

@@ -11,10 +11,12 @@ from typing import Any
 import pytest
 
 from quorate import Client, LocalCluster, create_fence
+from quorate.sql import former_holders
 from quorate.sql.connection import adapt, resolve
 from support.recipes.locks.fencing import paused_holder
 from support.recipes.locks.fencing.paused_holder import REFUSED, Pause, post
 from support.servers.drivers import DRIVERS
+from support.servers.marks import driver_cases
 
 SHORT_FORM = {
     ("asyncpg", Pause.BETWEEN_TRANSACTIONS),
@@ -81,3 +83,26 @@ def test_a_paused_holder_doubles_a_row_unless_it_is_fenced(
         assert outcome == (0, [1, 2, 3])
     else:
         assert outcome == (REFUSED, [1, 2])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", driver_cases(["psycopg", "pymysql", "pymysql-mysql"]))
+def test_the_successor_of_a_holder_that_stays_paused_ends_its_transaction(
+    name: str, endpoint: str, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The former holder has read the number 1. When it resumes, it cannot add a second 2."""
+    monkeypatch.setattr(former_holders, "GRACE_S", 1)
+    driver, pause = DRIVERS[name], Pause.IN_TRANSACTION
+    driver.run(url := driver.new_database(request), prepare)
+    arguments = [endpoint, name, name, url, pause, "True"]
+    command = [sys.executable, "-m", paused_holder.__name__, *arguments]
+    tests = request.config.rootpath / "tests"
+    with subprocess.Popen(command, cwd=tests, stderr=subprocess.DEVNULL) as former:
+        try:
+            assert os.WIFSTOPPED(os.waitpid(former.pid, os.WUNTRACED)[1])
+            with Client([endpoint]) as client, client.lock(name, ttl=60) as lock:
+                post(driver, url, lock, pause)
+            former.send_signal(signal.SIGCONT)
+            assert (former.wait(timeout=60), driver.run(url, numbers)) == (1, [1, 2])
+        finally:
+            former.kill()

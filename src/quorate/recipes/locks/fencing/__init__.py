@@ -10,6 +10,9 @@ Each acquisition of a lock has a *fencing token*, which is greater than all earl
 fence maintains the same invariant: it stores the newest token that it has seen for a lock, rejects
 any access with an older one, and keeps other holders out from that check until the access ends.
 
+The holders of a shared lock must not reject each other, so a fence stores the newest token of a
+reader separately. A reader is checked only against the writers' token, and a writer against both.
+
 Tokens of different stores cannot be compared. Suppose that somebody starts a worker without
 $QUORATE, so that it creates a folder but uses the production database. A newer store has higher
 tokens. If the fence recorded one, it would reject every production holder from then on. So a fence
@@ -17,6 +20,7 @@ also stores the *lineage* of the first store that uses it (see `store.api.store_
 any other lineage before it looks at the token.
 
 - `tokens` has the code that all fences share, and the HTTP header that carries a token.
+- `waits` reports a holder that cannot pass a fence.
 - `files` is the fence for files, and `middleware` the one for HTTP servers.
 - The fence for SQL databases is `sql.fence`.
 

@@ -14,7 +14,13 @@ from urllib.parse import unquote
 import msgspec
 
 from quorate.recipes.locks.fencing.files import POLL_S, TokenFile
-from quorate.recipes.locks.fencing.tokens import HEADER, LAYOUT_HEADER, LINEAGE_HEADER, storage_name
+from quorate.recipes.locks.fencing.tokens import (
+    HEADER,
+    LAYOUT_HEADER,
+    LINEAGE_HEADER,
+    SHARED_HEADER,
+    storage_name,
+)
 from quorate.store.api.errors import Fenced, ForeignToken
 
 CHUNK_BYTES = 1 << 18
@@ -37,8 +43,8 @@ class FenceMiddleware:
 
     The middleware reads the headers that `fence_headers` creates. It responds with status 412 if it
     has seen a newer fencing token for that lock, and with 409 if the lock's fence belongs to
-    another store. Requests for the same lock are handled one at a time. Requests without the
-    headers are not affected. In FastAPI and Starlette, write
+    another store. Requests for the same lock are handled one at a time, except those of its
+    readers. Requests without the headers are not affected. In FastAPI and Starlette, write
     `app.add_middleware(FenceMiddleware, directory="fences")`.
 
     Args:
@@ -79,6 +85,7 @@ class FenceMiddleware:
                 _LockFromHeader(unquote(match[1]), int(match[2]), lineage and int(lineage))
             )
         lock, *layouts = locks
+        is_reader = headers.get(SHARED_HEADER.lower().encode()) == b"true"
         if layouts and layouts[0].name == lock.name:  # the request would wait for itself
             reason = f"{HEADER} and {LAYOUT_HEADER} must have different names, got {lock.name!r}"
             return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
@@ -90,13 +97,17 @@ class FenceMiddleware:
             # Read the whole body before taking the file lock. A holder that is paused halfway
             # through its upload would otherwise keep the lock, and block its successor's requests.
             receive = await _buffer_request(receive, body)
-            while not file.try_lock():
-                await asyncio.sleep(POLL_S)
+            await _lock(file, shared=is_reader)
             try:
                 for layout in layouts:
                     shared = TokenFile(self._directory / storage_name(layout.name))
                     await _share(layout_files.enter_context(shared), layout)
-                file.announce(lock)
+                if is_reader:
+                    with file.readers_mutex() as mutex:
+                        await _lock(mutex, shared=False)
+                        file.announce_reader(lock)
+                else:
+                    file.announce(lock)
             except ForeignToken as error:
                 return await _reject(send, HTTPStatus.CONFLICT, str(error))
             except Fenced as error:
@@ -104,16 +115,21 @@ class FenceMiddleware:
             await self._app(scope, receive, send)
 
 
+async def _lock(file: TokenFile, *, shared: bool) -> None:
+    while not file.try_lock(shared=shared):
+        await asyncio.sleep(POLL_S)
+
+
 async def _share(file: TokenFile, layout: _LockFromHeader) -> None:
     """Lock the file of a layout, together with the requests of its other shards. Raises Fenced."""
     while True:
         if file.try_lock(shared=True):
             if file.token_at(0) >= layout.token:
-                return file.announce(layout)
+                return file.announce(layout, is_layout=True)
             file.unlock()
             # The first request of a new layout waits until those of the former one have ended.
             if file.try_lock():
-                file.announce(layout)
+                file.announce(layout, is_layout=True)
                 file.unlock()
                 continue
         await asyncio.sleep(POLL_S)

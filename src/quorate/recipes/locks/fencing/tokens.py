@@ -5,13 +5,13 @@ import re
 from typing import NamedTuple, Protocol
 from urllib.parse import quote
 
-from quorate.errors import UsageError
 from quorate.store.api.errors import Fenced, ForeignToken
 from quorate.store.api.values import qualified_name
 
 HEADER = "Fencing-Token"
 LINEAGE_HEADER = "Fencing-Lineage"
 LAYOUT_HEADER = "Fencing-Layout"
+SHARED_HEADER = "Fencing-Shared"
 
 
 class Fenceable(Protocol):
@@ -20,7 +20,7 @@ class Fenceable(Protocol):
     Those three classes also have a `lineage`, which identifies the store that issued the token. If
     an object has this attribute, a fence checks that the token comes from the store to which the
     fence belongs. If the object has a `namespace`, the fence treats the namespace as part of the
-    lock's name.
+    lock's name. If its attribute `shared` is True, the token is that of a reader.
     """
 
     @property
@@ -82,6 +82,8 @@ def fence_headers(lock: Fenceable) -> dict[str, str]:
     headers = {HEADER: _header_value(lock)}
     if (layout := layout_in(lock)) is not None:
         headers[LAYOUT_HEADER] = _header_value(layout)
+    if is_reader(lock):
+        headers[SHARED_HEADER] = "true"
     if (lineage := lineage_in(lock)) is not None:
         headers[LINEAGE_HEADER] = str(lineage)
     return headers
@@ -104,13 +106,13 @@ def lineage_in(lock: Fenceable) -> int | None:
     return lineage
 
 
+def is_reader(lock: Fenceable) -> bool:
+    """Return whether a lock is shared, or is a semaphore with several permits."""
+    return bool(getattr(lock, "shared", False) or getattr(lock, "_has_several_holders", False))
+
+
 def require_token(lock: Fenceable) -> None:
-    """Raise Fenced if a lock has no token, and UsageError if it is shared."""
-    if getattr(lock, "shared", False):  # its holders would reject each other
-        raise UsageError(
-            f"lock {lock.name!r} is shared, but a fence accepts only one holder at a time; take "
-            "the lock without shared=True in order to write"
-        )
+    """Raise Fenced if a lock has no token."""
     if lock.token <= 0:
         raise Fenced(f"lock {lock.name!r} is not held")
 

@@ -66,7 +66,8 @@ def post(
 def main(endpoint: str, name: str, driver: str, url: str, pause: str, fenced: str) -> None:
     with Client([endpoint]) as client, client.lock(name, ttl=TTL_S) as lock:
         # A copy, so that it is the database that refuses, even if the client notices the loss.
-        held = SimpleNamespace(name=lock.name, token=lock.token) if fenced == "True" else None
+        copy = SimpleNamespace(name=lock.name, token=lock.token, lineage=lock.lineage)
+        held = copy if fenced == "True" else None
         try:
             post(DRIVERS[driver], url, held, Pause(pause), _stop)
         except Fenced:

@@ -1,0 +1,50 @@
+"""Reports a holder that waits at a fence, where a frozen former holder may keep it forever."""
+
+import time
+from typing import Self
+
+from quorate.recipes.locks.fencing.tokens import Fenceable
+from quorate.store.health.problems import HealthReason
+from quorate.store.health.registry import REMINDER_S, HealthRegistry
+
+GRACE_S = 5.0
+"""How long a holder waits for a former one before it acts. A program may release its lock just
+before it commits, and that transaction must be allowed to finish."""
+REMEDY = "stop or resume the process that has it open, which may be a frozen former holder"
+
+_of_bare_tokens = HealthRegistry()  # for the log, if the lock's client is in another process
+
+
+class FenceWait:
+    """A `with` block that becomes a health problem of the lock's client if it takes too long.
+
+    Args:
+        lock: The lock that is presented at the fence.
+        obstacle: What the fence may have to wait for, such as "another transaction".
+        normal_s: How long the block may take.
+    """
+
+    def __init__(self, lock: Fenceable, obstacle: str, normal_s: float) -> None:
+        health: HealthRegistry = getattr(lock, "_health", None) or _of_bare_tokens
+        self._subject = f"the holder of lock {lock.name!r}"
+        self._indicator = health.shared_indicator(self._subject)
+        self._cause = f"its fence is blocked by {obstacle}"
+        self._normal_s = normal_s
+        self._has_failed = False
+
+    def __enter__(self) -> Self:
+        reason = HealthReason.FENCE_BLOCKED
+        self._indicator.report_after(self._normal_s, reason, self._cause, REMEDY)
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._indicator.cancel_deadline()
+        if not self._has_failed:
+            self._indicator.recover()
+
+    def fail(self, error: BaseException) -> None:
+        """Explain an error that ends the wait. The problem remains until a fence is passed."""
+        self._has_failed = True
+        until = time.time() + REMINDER_S
+        self._indicator.report(HealthReason.FENCE_BLOCKED, self._cause, REMEDY, until=until)
+        error.add_note(f"{self._subject}: {self._cause}; {REMEDY}")

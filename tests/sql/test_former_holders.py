@@ -1,0 +1,222 @@
+"""A holder ends the open transactions of former holders, and those of nobody else."""
+
+import contextlib
+import sqlite3
+from concurrent.futures import ThreadPoolExecutor, wait
+from functools import partial
+from unittest import mock
+
+import pytest
+
+from quorate import Client, Fenced, create_fence, fence
+from quorate.sql import former_holders
+from quorate.sql.connection import adapt, resolve
+from quorate.testing import shard_run, singleton_run
+from support.client.helpers import Held
+from support.servers.drivers import DRIVERS
+from support.servers.marks import database_cases, driver_cases
+from support.waiting import HANG_S, wait_until
+
+SERVERS = database_cases(["postgres", "mariadb", "mysql"])
+GRACE_S = 1
+"""The shortest wait that MySQL can express."""
+
+writer = partial(Held, lineage=1)
+reader = partial(Held, lineage=1, shared=True)
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(autouse=True)
+def short_grace(monkeypatch):
+    monkeypatch.setattr(former_holders, "GRACE_S", GRACE_S)
+
+
+class Ledger:
+    """A database in which each fenced transaction adds its token to a table."""
+
+    def __init__(self, database, stack):
+        self.database = database
+        self.pool = stack.enter_context(ThreadPoolExecutor(3))
+        self._stack = stack
+        with database.connect() as connection:
+            create_fence(connection)
+            connection.cursor().execute("CREATE TABLE ledger (token BIGINT)")
+            connection.commit()
+
+    def connect(self, user=None, **options):
+        server = self.database.server
+        with mock.patch.object(server, "user", user) if user else contextlib.nullcontext():
+            connection = self.database.connect(**options)
+        self._stack.callback(connection.close)
+        return connection
+
+    def begin(self, lock, connection=None):
+        """Return a connection whose transaction has passed the fence, and is still open."""
+        connection = connection or self.connect()
+        fence(connection, lock)
+        connection.cursor().execute("INSERT INTO ledger VALUES (%s)", [lock.token])
+        return connection
+
+    def tokens(self):
+        return sorted(token for (token,) in self.database.sql("SELECT token FROM ledger"))
+
+
+@pytest.fixture
+def ledger(kind, request):
+    with contextlib.ExitStack() as stack:
+        yield Ledger(request.getfixturevalue(kind), stack)
+
+
+def commits(connection):
+    try:
+        connection.commit()
+    except Exception:
+        return False
+    return True
+
+
+def two_layouts():
+    return shard_run("job", shard=0, shards=3), shard_run("job", shard=0, shards=2)
+
+
+SUCCESSIONS = {
+    "writers": lambda: (writer(5), writer(1 << 52)),
+    "reader, writer": lambda: (reader(5), writer(7)),
+    "writer, reader": lambda: (writer(5), reader(7)),
+    "owners of a shard": lambda: [shard_run("job", shard=0, shards=3) for _ in range(2)],
+    "numbers of shards": two_layouts,
+    "shard, singleton": lambda: (shard_run("job", shard=0, shards=3), singleton_run("job")),
+    "singleton, shard": lambda: (singleton_run("job"), shard_run("job", shard=0, shards=4)),
+}
+
+
+@pytest.mark.parametrize("succession", SUCCESSIONS)
+@pytest.mark.parametrize("kind", SERVERS)
+def test_a_holder_ends_only_the_open_transaction_of_a_former_holder(ledger, succession, caplog):
+    """Another session of the former holder has left the fence, and now works for another lock."""
+    former, successor = SUCCESSIONS[succession]()
+    bystander = ledger.begin(former)
+    bystander.commit()
+    frozen = ledger.begin(former)
+    ledger.begin(writer(0x7FFF, "another lock"), bystander)
+    assert commits(ledger.begin(successor))
+    assert (commits(frozen), commits(bystander)) == (False, True)
+    assert ledger.tokens() == sorted([former.token, successor.token, 0x7FFF])
+    assert repr(successor.name) in caplog.text or "'job'" in caplog.text
+
+
+@pytest.mark.parametrize("name", driver_cases(it for it in DRIVERS if "sqlite" not in it))
+def test_every_driver_ends_a_former_holders_very_first_transaction(name, request):
+    async def post(connection):
+        await resolve(fence(connection, writer(7)))
+        await adapt(connection).execute("INSERT INTO ledger VALUES (7)")
+
+    database = request.getfixturevalue(DRIVERS[name].database)
+    with contextlib.ExitStack() as stack:
+        ledger = Ledger(database, stack)
+        frozen = ledger.begin(writer(5))
+        DRIVERS[name].run(database.url(), post)
+        assert (commits(frozen), ledger.tokens()) == (False, [7])
+
+
+@pytest.mark.parametrize(
+    ("waiter", "error"),
+    [
+        pytest.param(writer(7), None, id="its own thread"),
+        pytest.param(reader(7), None, id="its nested reader"),
+        pytest.param(writer(5, held=False), Fenced, id="a former holder"),
+        pytest.param(writer(9, lineage=2), Fenced, id="another store"),
+    ],
+)
+@pytest.mark.parametrize("kind", SERVERS)
+def test_a_slow_holder_keeps_its_transaction(ledger, waiter, error):
+    """It is the holder's first transaction, so the database has not seen its token yet."""
+    ledger.begin(writer(3)).commit()
+    slow = ledger.begin(writer(7))
+    waiting = ledger.pool.submit(ledger.begin, waiter)
+    assert not wait([waiting], timeout=2.5 * GRACE_S).done
+    assert commits(slow)
+    assert isinstance(waiting.exception(HANG_S), error or type(None))
+
+
+@pytest.mark.parametrize("kind", SERVERS)
+def test_a_holder_that_commits_just_after_its_release_is_awaited(ledger, monkeypatch):
+    monkeypatch.setattr(former_holders, "GRACE_S", HANG_S)
+    late = ledger.begin(writer(5))
+    waiting = ledger.pool.submit(ledger.begin, writer(7))
+    assert not wait([waiting], timeout=0.3).done
+    assert (commits(late), commits(waiting.result()), ledger.tokens()) == (True, True, [5, 7])
+
+
+@pytest.mark.parametrize("kind", SERVERS)
+def test_several_threads_of_a_holder_get_past_several_frozen_readers(ledger):
+    ledger.begin(writer(1)).commit()
+    frozen = [ledger.begin(reader(token)) for token in (2, 3)]
+    assert all(ledger.pool.map(lambda _: commits(ledger.begin(writer(7))), range(3)))
+    assert (any(map(commits, frozen)), ledger.tokens()) == (False, [1, 7, 7, 7])
+
+
+@pytest.mark.parametrize("kind", database_cases(["postgres", "mysql"]))  # our MariaDB has no users
+def test_an_ordinary_user_ends_its_own_sessions_and_waits_for_those_of_others(ledger, kind):
+    user, database = f"{ledger.database.name}_user", ledger.database
+    objects = "ALL TABLES IN SCHEMA public" if kind == "postgres" else f"{database.name}.*"
+    database.sql(f"CREATE USER {user}", f"GRANT ALL ON {objects} TO {user}")
+    frozen = ledger.begin(writer(5), ledger.connect(user=user))
+    ledger.begin(writer(6), ledger.connect(user=user)).commit()
+    of_admin = ledger.begin(writer(7))
+    waiting = ledger.pool.submit(ledger.begin, writer(8), ledger.connect(user=user))
+    assert not wait([waiting], timeout=2.5 * GRACE_S).done
+    assert [commits(frozen), commits(of_admin), commits(waiting.result())] == [False, True, True]
+
+
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
+def test_the_lock_timeout_of_a_session_is_kept_and_obeyed(ledger):
+    waiter = ledger.connect(init_command="SET innodb_lock_wait_timeout = 1")
+    other = ledger.connect(init_command="SET innodb_lock_wait_timeout = 77")
+    ledger.begin(writer(7), other)
+    with pytest.raises(Exception, match="1205") as caught:
+        fence(waiter, writer(7))
+    assert "'ledger'" in caught.value.__notes__[0]
+    for connection, timeout in (waiter, 1), (other, 77):
+        assert adapt(connection).execute_raw("SELECT @@innodb_lock_wait_timeout") == [(timeout,)]
+
+
+@pytest.mark.parametrize("kind", database_cases(["postgres"]))
+def test_a_writer_with_an_old_snapshot_does_not_overlook_the_reader_that_it_waited_for(ledger):
+    ledger.begin(writer(1)).commit()
+    late = ledger.begin(reader(5))
+    connection = ledger.connect(options=r"-c default_transaction_isolation=repeatable\ read")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(former_holders, "GRACE_S", HANG_S)
+        waiting = ledger.pool.submit(ledger.begin, writer(7), connection)
+        sleeping = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+        wait_until(lambda: ledger.database.sql(sleeping))
+        late.commit()
+        assert waiting.exception(HANG_S).sqlstate == "40001"
+
+
+@pytest.mark.parametrize("kind", database_cases(["postgres"]))
+def test_the_fences_of_two_schemas_do_not_wait_for_each_other(ledger):
+    ledger.database.sql("CREATE SCHEMA tenant")
+    ledger.begin(writer(7))
+    other = ledger.connect(options=f"-c search_path=tenant -c lock_timeout={HANG_S:.0f}s")
+    create_fence(other)
+    fence(other, writer(7))
+
+
+def test_on_sqlite_the_holder_reports_the_cause_until_it_gets_through(tmp_path, caplog):
+    with (
+        Client(tmp_path / "store", timeout=30) as client,
+        client.lock("ledger") as lock,
+        contextlib.closing(sqlite3.connect(tmp_path / "shop.db")) as frozen,
+        contextlib.closing(sqlite3.connect(tmp_path / "shop.db", timeout=0)) as successor,
+    ):
+        create_fence(frozen)
+        fence(frozen, Held(1))
+        with pytest.raises(sqlite3.OperationalError, match="former holder"):
+            fence(successor, lock)
+        assert [problem.reason for problem in client.health().problems] == ["fence_blocked"]
+        assert "'ledger'" in caplog.text
+        frozen.rollback()
+        fence(successor, lock)
+        assert not client.health().problems
