@@ -139,7 +139,9 @@ def test_a_name_clash_replaces_the_inactive_version_that_it_causes(now: mock.Moc
         (state_of(SCHEDULE), None, False),
         (state_of(SCHEDULE, runs=RUNNING), 0, False),
         (state_of(SINGLETON), 0, True),
-        (state_of(SINGLETON, recorded=1), 0, False),
+        (state_of(SINGLETON, recorded=1), 0, True),
+        (state_of(SINGLETON, recorded=1, is_held=True), 0, False),
+        (state_of(SINGLETON, recorded=1, retry_at=30), 0, False),
     ],
 )
 def test_a_long_wait_for_the_lock_is_reported_unless_a_worker_may_hold_it(

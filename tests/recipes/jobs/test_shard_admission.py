@@ -91,6 +91,26 @@ async def test_breaking_the_lock_of_the_job_restarts_its_shards(world: World) ->
 
 
 @simulate(seeds=1)
+async def test_breaking_the_lock_of_the_job_fences_its_shards_at_once(world: World) -> None:
+    """The shard writes right after the break, before its worker can have noticed that."""
+    fleet = await running_fleet(world)
+    client, run = fleet.clients["a"], fleet.calls[0].run
+
+    async def write(value: str, breaks: bool) -> None:
+        if breaks:
+            await client.break_lock(JOB)
+        with run.fenced():
+            await client.put("index", value)
+
+    await world.host("a").run(write, "fresh", False)
+    with pytest.raises(quorate.LockLost):
+        await world.host("a").run(write, "stale", True)
+    await asyncio.sleep(0.1)
+    assert await fleet.on("a", lambda: [call.run.held for call in fleet.calls[:2]]) == 2 * [False]
+    assert (await fleet.operator.get("index")).value == b"fresh"
+
+
+@simulate(seeds=1)
 async def test_a_fence_accepts_the_shards_after_a_script_has_used_it(world: World) -> None:
     """A deployment stops all workers, and migrates the database under the lock of the job."""
     fleet = await running_fleet(world)

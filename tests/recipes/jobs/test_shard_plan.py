@@ -3,7 +3,8 @@
 import random
 from collections import Counter
 
-from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, balanced
+from quorate.recipes.jobs.shard_locks import ShardNote
+from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, balanced, fails_everywhere, planned
 
 
 def test_the_plan_is_even_moves_the_fewest_shards_and_survives_its_own_moves() -> None:
@@ -49,3 +50,27 @@ def test_a_worker_that_is_still_taking_shards_is_not_late() -> None:
         stand_ins.note_progress({"b"}, now)
     assert stand_ins.assign(owners, plan, workers, 20) == {}
     assert stand_ins.next_deadline is None
+
+
+def test_failing_shards_try_each_worker_in_turn_and_move_no_other_shard() -> None:
+    """Shards 0 and 1 of the worker "a" begin with different workers, and come home last."""
+    others = [ShardNote(worker) for worker in "bbcc"]
+    plans = []
+    for moves, holder in enumerate("abca", 1):
+        leaving = ShardNote(holder, home="a", moves=moves, is_leaving=True)
+        plans.append("".join(planned([leaving, leaving, *others], set("abc"))))
+    assert plans == ["bcbbcc", "cbbbcc", "aabbcc", "bcbbcc"]
+
+
+def test_a_shard_that_has_left_its_home_stays_until_that_worker_is_gone() -> None:
+    holders = [ShardNote("b", home="a"), ShardNote("b", home="a"), ShardNote("b"), ShardNote("c")]
+    assert "".join(planned(holders, set("abc"))) == "bbbc"
+    assert "".join(planned(holders, set("bc"))) == "bbcc"
+
+
+def test_a_release_fails_everywhere_only_if_all_shards_have_tried_all_workers() -> None:
+    failing = ShardNote("a", failures=3, moves=2)
+    assert fails_everywhere([failing, failing], workers=3)
+    assert not fails_everywhere([failing, failing], workers=4)
+    assert not fails_everywhere([failing, ShardNote("a")], workers=1)
+    assert not fails_everywhere([failing, ShardNote("a", failures=2, moves=1)], workers=1)

@@ -122,8 +122,9 @@ async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing
 
 @pytest.mark.slow
 @simulate(seeds=1)
-async def test_a_failing_shard_backs_off_in_its_worker_and_is_reported(world: World) -> None:
-    """Shard 1 fails at once, so it starts after 0, 1, 3 and 7 s, and next after 15 s."""
+async def test_a_shard_that_fails_everywhere_backs_off_and_is_reported(world: World) -> None:
+    """Shard 1 fails at once, so it starts after 0, 1, 3 and 7 s, and next after 15 s. It
+    changes its worker after each failure but the first."""
     failing, failures = {1}, []
 
     async def work(run: ShardRun) -> None:
@@ -138,7 +139,8 @@ async def test_a_failing_shard_backs_off_in_its_worker_and_is_reported(world: Wo
     fleet.start("a", "b", shards=5, on_failure=lambda run, error: failures.append(run.shard))
     await eventually(lambda: tokens)
     await asyncio.sleep(10)
-    (host,) = {call.host for call in fleet.calls if call.run.shard == 1}
+    host, *hosts = [call.host for call in fleet.calls if call.run.shard == 1]
+    assert [each == host for each in hosts] == [True, False, True]
     assert (tokens, failures) == (sorted(set(tokens)), [1, 1, 1, 1])
     status = await fleet.status()
     assert (status.failures, status.error) == (4, "shard 1: ConnectionError: no index")
@@ -152,7 +154,7 @@ async def test_a_failing_shard_backs_off_in_its_worker_and_is_reported(world: Wo
     failing.clear()
     await fleet.operator.jobs.trigger(JOB)
     await asyncio.sleep(1)
-    assert (fleet.loads, len(fleet.calls)) == ([2, 3], before + 1)
+    assert (sum(fleet.loads), len(fleet.calls)) == (5, before + 1)
     await asyncio.sleep(20)
     assert not summarize(await fleet.status()).is_failing
     assert not fleet.clients[host].health().problems

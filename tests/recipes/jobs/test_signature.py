@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
-from quorate import InvalidType, JobRun
+from quorate import AsyncClient, InvalidType, JobRun, ShardRun
 from quorate.recipes.jobs.signature import accepts, bind_run, run_parameter
+from quorate.testing import shard_run
 
 RUN = object()
 
@@ -59,3 +60,58 @@ def test_another_required_parameter_is_rejected_by_name(function: Callable[..., 
 
 def test_a_function_accepts_only_as_many_arguments_as_it_has_parameters() -> None:
     assert [count for count in range(3) if accepts(needs_days, count)] == [1]
+
+
+def annotated_shard(shard: ShardRun) -> None: ...
+
+
+DECORATORS: dict[str, Callable[[AsyncClient], Any]] = {
+    "sharded": lambda client: client.sharded("job", shards=4),
+    "scheduled": lambda client: client.every(60, name="job"),
+    "singleton": lambda client: client.singleton("job"),
+}
+
+
+@pytest.mark.parametrize(
+    ("kind", "function", "name"),
+    [
+        ("sharded", lambda shard: None, "shard"),
+        ("sharded", lambda shard_id: None, "shard_id"),
+        ("sharded", lambda run, shard=0: None, "shard"),
+        ("sharded", lambda run, *, num_shards=16: None, "num_shards"),
+        ("scheduled", lambda scheduled: None, "scheduled"),
+        ("scheduled", lambda attempt=1: None, "attempt"),
+        ("scheduled", lambda run, last_success=None: None, "last_success"),
+        ("singleton", lambda should_stop: None, "should_stop"),
+    ],
+)
+def test_a_parameter_that_is_named_after_a_value_of_the_run_is_rejected(
+    kind: str, function: Callable[..., object], name: str
+) -> None:
+    with pytest.raises(InvalidType, match=repr(name)):
+        DECORATORS[kind](AsyncClient("127.0.0.1:1"))(function)
+
+
+@pytest.mark.parametrize(
+    ("kind", "function"),
+    [
+        ("sharded", annotated_shard),
+        ("sharded", lambda shard_run, shard_size=100, attempt=1: None),
+        ("sharded", functools.partial(lambda run, shards: None, shards=4)),
+        ("scheduled", lambda context, shard=3: None),
+    ],
+)
+def test_a_name_that_promises_nothing_else_is_accepted(
+    kind: str, function: Callable[..., object]
+) -> None:
+    """The annotation or `partial` says what the parameter gets, or the job has no such value."""
+    assert DECORATORS[kind](AsyncClient("127.0.0.1:1"))(function) is function
+
+
+def test_a_run_that_is_taken_for_the_number_of_its_shard_fails() -> None:
+    """No name gives `def index(n)` away, and `item % 4 == n` would be false for every item."""
+    run = shard_run(shard=1, shards=4)
+    with pytest.raises(InvalidType, match="shard"):
+        assert run == 5 % 4
+    assert run in {run}
+    assert run not in (None, False, shard_run(shard=1, shards=4))

@@ -367,14 +367,15 @@ async def test_a_function_that_has_returned_starts_again_only_for_a_later_trigge
     await job.change(lambda _: None)
     assert (job.outcomes, job.task.done()) == ([(RunOutcome.DONE, "")], False)
     assert job.placement.take.call_count == 2  # at the start, and after the return
+    job.runs.clear()  # so the function has left nothing behind
     job.lock.lease.expired.set()
     await job.task
     job.lock.lease.expired.clear()
     await job.run_for(1)  # it gets the lock back ahead of the other workers
-    assert (len(job.runs), job.placement.wait_for_turn.call_count) == (1, 1)
+    assert (len(job.runs), job.placement.wait_for_turn.call_count) == (0, 1)
     await job.change(trigger)
     await job.run_for(1)
-    assert len(job.runs) == 2
+    assert len(job.runs) == 1
 
 
 @simulate(seeds=1)
@@ -403,18 +404,21 @@ async def test_a_trigger_ends_the_backoff(world: World) -> None:
 
 @pytest.mark.parametrize("end", ["is cancelled", "raises", "returns"])
 @simulate(seeds=1)
-async def test_only_a_return_is_recorded_after_the_lock_is_lost(world: World, end: str) -> None:
+async def test_a_return_or_an_error_is_recorded_after_the_lock_is_lost(
+    world: World, end: str
+) -> None:
     job = Scripted()
     job.error = OSError() if end == "raises" else None
     await job.run_for(1)
-    job.lock.held = False
+    job.lock.held, job.lock.spec = False, job.worker.spec.lock
     if end == "is cancelled":
         job.lock.lease.expired.set()
     await asyncio.sleep(DURATION_S)
     if end == "returns":
         assert job.outcomes == [(RunOutcome.DONE, "")]
     else:
-        assert (job.outcomes, type(job.task.exception())) == ([], LockLost)
+        outcomes = [(RunOutcome.FAILED, "OSError")] if end == "raises" else []
+        assert (job.outcomes, type(job.task.exception())) == (outcomes, LockLost)
 
 
 @simulate(seeds=1)

@@ -19,7 +19,9 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `shard_plan`, `shard_locks` | which worker should have which shard; the locks of the shards |
 | `state` | the state machine of a job, without I/O |
 | `repository` | reads and writes that state atomically |
+| `record_queue` | writes the records of shards in the background |
 | `versions` | which definition of a job is active during a rolling deployment |
+| `fallback` | lets the former release work again while the new one fails everywhere |
 | `name_clash` | whether the workers of a job belong to different programs |
 | `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
 | `invocation`, `hooks` | calls the user's function; the context managers around the call |
@@ -39,6 +41,8 @@ Invariants:
   holder cannot overwrite the result of a later one (`Worker.update_run`).
 - **Shards of different numbers never run together** (`Shard._is_alone`), and a fence rejects the
   shards of an earlier number (`Layout`).
+- **A worker starts work beside its own earlier call only at an operator's request,** which is a
+  broken lock or a trigger (`Worker._stop_if_lost`).
 - **A worker does not release the lock while its function is running.** The lock can still be lost
   when the lease expires, so a run may execute more than once. Side effects that must happen once
   need a fence or the run's id as an idempotency key.

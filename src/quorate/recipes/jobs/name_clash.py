@@ -6,8 +6,9 @@ however, that is exactly what should happen, and the code, the schedule and the 
 directory may all differ between the workers. What a deployment rarely changes is the package that
 contains the function, so each worker registers the function's module, and packages are compared.
 
-If a job is named after its function, the clash is an accident, so the program that comes second
-stops with `NameTaken`. A name that was passed may be shared on purpose, and is only reported.
+If a job is named after its function, the clash is an accident, or a deployment has moved the
+function. So the job of the program that comes second waits until the first has left. A name that
+was passed may be shared on purpose, and is only reported.
 
 Two programs may also both have their jobs in `tasks.py` or `main.py`. Nothing tells that from a
 deployment, so each worker also registers a checksum of the module's source. If those differ, the
@@ -22,24 +23,14 @@ from collections.abc import Iterable
 from itertools import combinations
 from pathlib import Path
 
-from quorate.errors import UsageError
-
 CLASH_REMEDY = (
     "give each program a namespace, with Client(namespace=...) or QUORATE_NAMESPACE, or give the "
     "jobs different names with name=. If a deployment has moved the function, let it finish"
 )
 NAME_TAKEN_REMEDY = (
     "pass a name= of its own to the decorator, or give each program a namespace with "
-    "Client(namespace=...). If a deployment has moved the function, pass its present name as name="
+    "Client(namespace=...). If a deployment has moved the function, stop the old release"
 )
-
-
-class NameTaken(UsageError):
-    """Another program already runs a job that has the name of one of this program's functions."""
-
-    def __init__(self, job: str, clash: str) -> None:
-        self.cause = f"job {job!r} {clash}"
-        super().__init__(f"{self.cause}; {NAME_TAKEN_REMEDY}")
 
 
 def module_of(function: object) -> str:

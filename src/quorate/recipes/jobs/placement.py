@@ -32,7 +32,7 @@ from quorate.recipes.locks.lock_queue import is_locked
 
 HEAD_START_S = 2 * RETRY_S
 """How long other workers leave a job to its owner after an outage. The owner can then record the
-outcome of a run, or get back the lock of a singleton that has returned, so neither is repeated."""
+outcome of a run, or get back the lock of a singleton that has finished, so neither is repeated."""
 HEAD_STARTS_MAX = 3
 """How often the owner gets that time while the job stays due. If a TTL is too short for the store,
 the registrations expire again and again. Without a limit, the job of a dead owner would never run,

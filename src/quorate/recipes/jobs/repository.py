@@ -133,6 +133,10 @@ class JobRepository:
         value = msgspec.json.encode(state)
         return value, writes | {self.state: value}
 
+    async def replace_version(self, key: bytes, mod_revision: int, value: bytes) -> None:
+        """Write the record of a version, unless that has changed."""
+        await self._core.commit({key: mod_revision}, {key: value}, self._core.store_id)
+
     async def delete(self, mod_revision: int, versions: Iterable[bytes], store_id: int) -> bool:
         """Delete the state, the records and some versions. False if the state has changed."""
         keys = [self.state, *versions, *map(self.record, range(HISTORY_MAX))]

@@ -30,6 +30,9 @@ class Version(msgspec.Struct, frozen=True):
         generation: The rank among the job's definitions; see `JobVersions`.
         module: The module of the function; see `name_clash`.
         source_checksum: The checksum of that module's source.
+        is_waiting: Whether the workers wait until another program has left the job's name to them.
+        former_generation: The rank that a failing version has given up; see `fallback`.
+        fallbacks: How often it has done so.
     """
 
     program: str
@@ -38,6 +41,9 @@ class Version(msgspec.Struct, frozen=True):
     generation: int = 0
     module: str = ""
     source_checksum: int = 0
+    is_waiting: bool = False
+    former_generation: int = 0
+    fallbacks: int = 0
 
 
 class Roster:

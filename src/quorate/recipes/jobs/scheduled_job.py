@@ -16,7 +16,7 @@ from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import JobRun, StopReason
 from quorate.recipes.jobs.invocation import describe
 from quorate.recipes.jobs.schedule import Schedule
-from quorate.recipes.jobs.state import WORKER_LOST, DueRun, JobState
+from quorate.recipes.jobs.state import WORKER_LOST, DueRun, JobState, storable
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.worker import LockHold, Worker
 from quorate.store.api.errors import LockLost, ServiceError
@@ -66,7 +66,7 @@ class ScheduledJob:
                 await self._attempt(hold, context, state.schedule)
             else:
                 log.error("job %r: run %s failed: %s", self._name, context.id, WORKER_LOST)
-                await self._worker.report_failure(context, LockLost(WORKER_LOST))
+                await self._worker.report_failure(hold, context, LockLost(WORKER_LOST))
 
     async def _request_run_at_start(self, defined_at: float) -> None:
         await self._worker.versions.wait_until(lambda state: True)
@@ -140,23 +140,27 @@ class ScheduledJob:
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
         watching = self._watch_duration(hold, context, schedule)
-        error = await self._worker.call(hold, context, watching)
+        await self._worker.call(hold, context, watching)
+        assert hold.call is not None
+        raised, error = hold.call.error, hold.error
         match hold.interruption:
-            case None if error is None:
+            case None if raised is None:
                 elapsed_s = time.monotonic() - started
                 log.info("job %r: run %s finished in %.3f s", self._name, context.id, elapsed_s)
                 await self._record_done(hold)
             case None:
-                assert error is not None
-                await self._record_failure(hold, context, error)
+                assert raised is not None
+                await self._record_failure(hold, context, raised)
             case StopReason.TIME_LIMIT:
                 limit_s = self._definition.time_limit_s
-                timeout = TimeoutError(f"the run exceeded its time limit of {limit_s:g} s")
-                timeout.__cause__ = error
+                then = f", and then raised {describe(error)}" if error else ""
+                timeout = TimeoutError(f"the run exceeded its time limit of {limit_s:g} s{then}")
+                timeout.__cause__ = raised
                 await self._record_failure(hold, context, timeout)
             case StopReason.SHUTDOWN:
-                log.info("job %r: run %s was interrupted and will restart", self._name, context.id)
-                await self._worker.update_run(hold, JobState.refund)
+                await self._record_interruption(hold, context, error)
+            case _ if error is not None:
+                await self._record_failure(hold, context, error)
             case _:  # the next holder of the lock treats it like the attempt of a dead worker
                 log.warning("job %r: run %s stopped after losing its lock", self._name, context.id)
 
@@ -164,10 +168,25 @@ class ScheduledJob:
         now = self._clock.now()
 
         def finish(state: JobState, run: DueRun) -> None:
-            state.finish(run, RunOutcome.DONE, "", now)
+            earlier = f"an earlier attempt failed: {run.error}" if run.error else ""
+            state.finish(run, RunOutcome.DONE, earlier, now)
             self._worker.placement.share(state)
 
         await self._worker.update_run(hold, finish)
+
+    async def _record_interruption(
+        self, hold: LockHold, context: JobRun, error: BaseException | None
+    ) -> None:
+        level = logging.INFO if error is None else logging.ERROR
+        message = "job %r: run %s was interrupted and will restart"
+        log.log(level, message, self._name, context.id, exc_info=error)
+
+        def refund(state: JobState, run: DueRun) -> None:
+            state.refund(run)
+            if error is not None:
+                run.error = storable(describe(error))
+
+        await self._worker.update_run(hold, refund)
 
     async def _record_failure(self, hold: LockHold, context: JobRun, error: BaseException) -> None:
         attempts = self._definition.attempts
@@ -179,9 +198,11 @@ class ScheduledJob:
             state.fail(run, describe(error), now)
             self._worker.placement.pass_on(state)
 
-        await self._worker.update_run(hold, fail)
-        if context.attempt >= attempts:
-            await self._worker.report_failure(context, error)
+        try:
+            await self._worker.update_run(hold, fail)
+        finally:  # even if the store is full
+            if context.attempt >= attempts:
+                await self._worker.report_failure(hold, context, error)
 
     async def _watch_duration(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
         """Enforce the time limit. Without one, warn about a run that delays the next run."""

@@ -1,69 +1,76 @@
 """One worker's time with one shard: from queueing for its lock until it gives the shard up."""
 
 import asyncio
+import contextlib
 import logging
 import random
 import time
-from collections.abc import Callable
+from collections import Counter
+
+from msgspec.structs import replace
 
 from quorate._util import clock
-from quorate._util.net import process_name
+from quorate._util.backoff import Backoff
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import ShardRun, StopReason
 from quorate.recipes.jobs.invocation import describe
-from quorate.recipes.jobs.job_health import SETTLE_S
 from quorate.recipes.jobs.shard_locks import (
     ShardNote,
     ShardQueues,
     lock_name,
     lock_of_other_layout,
+    replace_note,
 )
-from quorate.recipes.jobs.state import (
-    BACKOFF_MAX_S,
-    DueRun,
-    JobState,
-    Layout,
-    as_datetime,
-    storable,
-)
-from quorate.recipes.jobs.status import STABLE_S, RunOutcome, RunRecord
+from quorate.recipes.jobs.state import BACKOFF_MAX_S, JobState, Layout, storable
+from quorate.recipes.jobs.status import STABLE_S, RunOutcome
 from quorate.recipes.jobs.supervisor import RETRY_S
 from quorate.recipes.jobs.worker import LockHold, Worker
 from quorate.recipes.locks.lock_queue import Contender, LockSpec
-from quorate.store.api.errors import ACCESS_ERRORS, LockLost, ServiceError
-from quorate.store.api.values import qualified_name
+from quorate.store.api.errors import ACCESS_ERRORS, ServiceError
 
 log = logging.getLogger("quorate")
+
+AWAY_S = 300.0, 86_400.0
+"""The first and the longest time for which a shard stays away from a worker in which it failed."""
 
 
 class Shard:
     """Queues for the lock of a shard, and calls the job's function for as long as it may.
 
-    A shard whose function has failed stays with its worker. If it moved on, each worker in turn
-    would have one shard too many, and would interrupt a healthy one.
+    A shard whose function fails twice in a row asks for another worker. Once it has worked there
+    for a while, it is released, so that its former worker gets another chance.
 
     Args:
         worker: The worker of the whole job.
         number: The number of the shard.
         queues: The queues of all shards.
-        record: Adds a record to the history of the job.
+        admission: The worker's share of the job's lock.
+        departures: How often each shard has left this worker since it last worked here.
 
     Attributes:
-        layout: The layout in which the function is running; None while it is not.
+        layout: The layout in which the function is running or has returned; otherwise None.
         has_met_other_layout: Whether the shard was given up because another layout is in use.
+        has_worked: Whether the latest call has returned, or has run for a while.
     """
 
     def __init__(
-        self, worker: Worker, number: int, queues: ShardQueues, record: Callable[[RunRecord], None]
+        self,
+        worker: Worker,
+        number: int,
+        queues: ShardQueues,
+        admission: Contender,
+        departures: Counter[int],
     ) -> None:
         spec = worker.spec
         self.layout: Layout | None = None
         self.has_met_other_layout = False
+        self.has_worked = False
         self._worker = worker
         self._number = number
         self._shards = spec.definition.shards
         self._queues = queues
-        self._record = record
+        self._admission = admission
+        self._departures = departures
         name = lock_name(spec.name, number, self._shards)
         self._lock = LockSpec(spec.lock.core, name, spec.lock.ttl_s)
         self._subject = f"job {spec.name!r}: shard {number} of {self._shards}"
@@ -80,11 +87,13 @@ class Shard:
         """Leave the queue, or ask the function to stop and then release the lock."""
         self._reason = self._reason or reason
         self._stopping.set()
+        if reason is StopReason.LOCK_LOST and self._holder is not None:
+            self._holder.abandon()  # without the job's lock, the shard's own is worth nothing
 
-    async def run(self, worker_id: str) -> None:
+    async def run(self, note: ShardNote) -> None:
         """Work until the shard is given up or lost. Raises ACCESS_ERRORS."""
         try:
-            await self._hold_repeatedly(ShardNote(worker_id))
+            await self._hold_repeatedly(note)
         except ACCESS_ERRORS:
             raise
         except ServiceError as error:
@@ -105,7 +114,7 @@ class Shard:
                     return
                 acquired.result()
                 self._holder = waiter
-                async with self._worker.holding(waiter) as hold:
+                async with self._worker.holding(waiter, self._admission) as hold:
                     following = await self._serve(hold, note)
                     if following is None or self._stopping.is_set():
                         return
@@ -135,34 +144,36 @@ class Shard:
 
     async def _serve(self, hold: LockHold, note: ShardNote) -> ShardNote | None:
         """Do what a note says. Returns the note for the next hold, or None to give the shard up."""
-        if (note.has_returned or note.failures) and await self._rest(hold, note):
-            return ShardNote(note.worker, note.failures, note.error, time.time())
+        if note.failures and await self._back_off(hold, note):
+            return replace(note, starts_at=time.time())
         if self._stopping.is_set() or not await self._is_alone():
             return None
         layout = await self._worker.repository.update(lambda state: self._join(state, hold))
         if layout is None or self._stopping.is_set():
             return None
         self.layout = layout
+        returning = asyncio.create_task(self._return_home(note))
         try:
             return await self._call(hold, note, layout)
         finally:
+            returning.cancel()
             self.layout = None
 
-    async def _rest(self, hold: LockHold, note: ShardNote) -> bool:
-        """Wait out a backoff, or forever after a return. Returns whether a trigger has ended it."""
-        versions = self._worker.versions
-        seen = versions.stored_state and versions.stored_state.last_trigger
+    async def _back_off(self, hold: LockHold, note: ShardNote) -> bool:
+        """Wait out the backoff after a failure. Returns whether a trigger has ended it."""
+        longest_s = self._worker.spec.definition.retry_delay_s(note.failures)
+        return await self._rest(hold, min(note.starts_at - time.time(), longest_s))
 
-        def is_triggered(state: JobState) -> bool:
-            return seen is not None and state.last_trigger != seen
-
-        ends = [versions.wait_until(is_triggered), self._stopping.wait(), hold.lock_lost()]
-        if not note.has_returned:
-            longest_s = self._worker.spec.definition.retry_delay_s(note.failures)
-            ends.append(asyncio.sleep(min(note.starts_at - time.time(), longest_s)))
-        await first_of(*ends)
-        hold.contender.check()
-        return note.has_returned or bool(versions.state and is_triggered(versions.state))
+    async def _rest(self, hold: LockHold, seconds: float | None) -> bool:
+        """Keep the lock for a time, or without a limit. Returns whether a trigger ends that."""
+        trigger = asyncio.create_task(self._worker.versions.until_triggered())
+        try:
+            ends = asyncio.wait({trigger}, timeout=seconds), self._stopping.wait(), hold.lock_lost()
+            await first_of(*ends)
+            hold.contender.check()
+            return trigger.done()
+        finally:
+            trigger.cancel()
 
     async def _is_alone(self) -> bool:
         """Check that no worker runs the job with another number of shards."""
@@ -185,53 +196,84 @@ class Shard:
         """Call the function. Returns the note for the next hold, unless it was interrupted."""
         worker = self._worker
         place = worker.spec.name, self._number, self._shards, layout.token
-        run = ShardRun(hold.signal, asyncio.get_running_loop(), *place)
+        run = ShardRun(hold.signal, asyncio.get_running_loop(), *place, self._admission)
         log.info("%s: starting", self._subject)
-        started, since = time.time(), clock.now()
-        error = await worker.call(hold, run, self._stop_when_asked(hold), self._recover())
-        reason = hold.interruption
-        if reason is StopReason.LOCK_LOST or (error is not None and not run.held):
-            lost = hold.explain_loss(f"lock {self._lock.name!r} was lost while in use")
-            raise LockLost(lost) from error
-        if reason is not None:
+        since = clock.now()
+        await worker.call(hold, run, self._stop_when_asked(hold), self._recover(hold, note))
+        error, reason = hold.error, hold.interruption
+        if reason is not None or hold.was_lost:
+            was_lost = hold.was_lost
+            await worker.report_stopping_error(hold, run)
+            if was_lost or reason is None:
+                raise hold.loss() from error
             log.info("%s stopped: %s", self._subject, reason.value)
             return None
         if error is None:
-            log.info("%s stopped: the function returned", self._subject)
-            self._record(self._record_of(started, RunOutcome.DONE, "the function returned"))
-            worker.health.forget_shard(self._number)
-            return ShardNote(note.worker, has_returned=True)
+            return await self._stay(hold, run, note)
         log.error("%s failed and will be restarted", self._subject, exc_info=error)
-        self._record(self._record_of(started, RunOutcome.FAILED, describe(error)))
+        self.has_worked = False
+        worker.record(hold, run, RunOutcome.FAILED, describe(error))
         failures = 1 if clock.now() > since + BACKOFF_MAX_S else note.failures + 1
         starts_at = time.time() + worker.spec.definition.retry_delay_s(failures)
-        await worker.report_failure(run, error, self._number)
-        return ShardNote(note.worker, failures, storable(describe(error)), starts_at)
-
-    def _record_of(self, started: float, outcome: RunOutcome, reason: str) -> RunRecord:
-        name = qualified_name(self._lock.core.namespace, self._lock.name)
-        return RunRecord(
-            id=DueRun(started).id(name),
-            scheduled=as_datetime(started),
-            started=as_datetime(started),
-            ended=as_datetime(time.time()),
-            attempts=1,
-            worker=process_name(),
-            outcome=outcome,
-            reason=storable(f"shard {self._number}: {reason}"),
+        await worker.report_failure(hold, run, error)
+        note = self._passed_on(note) if note.failures else note
+        return replace(
+            note, failures=failures, error=storable(describe(error)), starts_at=starts_at
         )
+
+    def _passed_on(self, note: ShardNote) -> ShardNote:
+        """Return a note that asks the next worker to take the shard."""
+        if note.home not in self._worker.versions.peers():
+            away_s = Backoff(*AWAY_S, jitter=None).delay_s(self._departures[self._number])
+            self._departures[self._number] += 1
+            note = replace(note, home=note.worker, moves=0, away_s=away_s)
+        return replace(note, moves=note.moves + 1, is_leaving=True)
+
+    async def _stay(self, hold: LockHold, run: ShardRun, note: ShardNote) -> ShardNote | None:
+        """Keep the lock after a return. Returns the note for a restart, if one is triggered."""
+        # A new hold would have another token, and would stop what the function has left running.
+        log.info("%s stopped: the function returned", self._subject)
+        self._worker.record(hold, run, RunOutcome.DONE, "the function returned")
+        self._note_success()
+        note = _without_failures(note)
+        noting = asyncio.create_task(_replace_note(hold, replace(note, has_returned=True)))
+        try:
+            return note if await self._rest(hold, None) else None
+        finally:
+            noting.cancel()
 
     async def _stop_when_asked(self, hold: LockHold) -> None:
         await self._stopping.wait()
         assert self._reason is not None
-        hold.ask_to_stop(self._reason)
-        if self._reason is not StopReason.SHUTDOWN:  # which has its own grace period
-            await asyncio.sleep(self._lock.ttl_s)
-            hold.cancel(self._reason)
-            await asyncio.sleep(SETTLE_S)  # the end of the function cancels this task
-            self._worker.health.report_stuck(self._number, self._reason, self._lock.name)
+        await self._worker.stop_function(hold, self._reason)
 
-    async def _recover(self) -> None:
+    async def _recover(self, hold: LockHold, note: ShardNote) -> None:
+        """Withdraw the failures once the function has run for a while."""
         await asyncio.sleep(STABLE_S)
         if not self._stopping.is_set():
-            self._worker.health.forget_shard(self._number)
+            self._note_success()
+        if note.moves:
+            await asyncio.sleep(BACKOFF_MAX_S - STABLE_S)
+            await _replace_note(hold, _without_failures(note))
+
+    def _note_success(self) -> None:
+        self.has_worked = True
+        self._departures.pop(self._number, None)
+        self._worker.health.forget_shard(self._number)
+
+    async def _return_home(self, note: ShardNote) -> None:
+        if note.home not in ("", note.worker):
+            await asyncio.sleep(note.away_s)
+            if note.home in self._worker.versions.peers():
+                self.stop(StopReason.MOVED)
+
+
+def _without_failures(note: ShardNote) -> ShardNote:
+    return replace(note, failures=0, error="", moves=0, is_leaving=False)
+
+
+async def _replace_note(hold: LockHold, note: ShardNote) -> None:
+    while hold.contender.held:
+        with contextlib.suppress(ServiceError):  # the renewal of the lease reports an outage
+            return await replace_note(hold.contender, note)
+        await asyncio.sleep(RETRY_S)

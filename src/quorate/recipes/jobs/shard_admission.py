@@ -30,6 +30,7 @@ class Admission:
 
     Attributes:
         is_granted: Whether the worker may start shards.
+        contender: The latest request for the lock.
     """
 
     def __init__(
@@ -48,7 +49,7 @@ class Admission:
         # The lease must outlast those of the shards, which are renewed at other times. Otherwise
         # the fenced write of a frozen shard could take effect beside the next exclusive holder.
         self._lock = LockSpec(lock.core, lock.name, min(2 * lock.ttl_s, TTL_MAX_S), shared=True)
-        self._contender = Contender(self._lock)
+        self.contender = Contender(self._lock)
 
     async def maintain(self) -> None:
         """Hold the lock whenever this worker's version is active and not paused. Never returns.
@@ -58,7 +59,7 @@ class Admission:
         while True:
             await self.release()
             await self._worker.versions.wait_until(lambda state: not state.is_paused)
-            contender = self._contender = Contender(self._lock)
+            contender = self.contender = Contender(self._lock)
             try:
                 await first_of(self._hold(contender), self._until_unneeded())
             finally:
@@ -67,7 +68,7 @@ class Admission:
 
     async def release(self) -> None:
         """Release the lock, or leave its queue."""
-        await self._contender.release()
+        await self.contender.release()
 
     async def _hold(self, contender: Contender) -> None:
         """Acquire the lock, and grant the admission until the lock is lost."""

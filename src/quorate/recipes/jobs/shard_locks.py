@@ -16,10 +16,11 @@ from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
-from quorate.recipes.locks.lock_queue import Holder, holder_in
+from quorate.recipes.locks.lock_queue import Contender, Holder, holder_in
 from quorate.store.api.items import Change, Item
 from quorate.store.api.key_layout import LOCKS_PREFIX
-from quorate.store.api.messages import Range
+from quorate.store.api.lock_values import published_value, with_published_value
+from quorate.store.api.messages import Comparison, Put, Range, Relation, Target, Txn
 from quorate.store.api.values import prefix_end
 
 
@@ -28,10 +29,14 @@ class ShardNote(msgspec.Struct, frozen=True, omit_defaults=True):
 
     Attributes:
         worker: The id of the worker's registration.
-        failures: How many times in a row the function has failed in this worker.
+        failures: How many times in a row the function has failed, in whichever worker.
         error: The latest of those failures.
         starts_at: When the backoff after that failure ends.
         has_returned: Whether the function has returned, so that it is not called again.
+        home: The worker in which the shard began to fail repeatedly; see `shard_plan`.
+        moves: How often the shard has been passed on since then.
+        is_leaving: Whether this worker waits for another to take the shard over.
+        away_s: How long the shard runs in another worker before its home gets it back.
     """
 
     worker: str = ""
@@ -39,6 +44,10 @@ class ShardNote(msgspec.Struct, frozen=True, omit_defaults=True):
     error: str = ""
     starts_at: Timestamp = 0.0
     has_returned: bool = False
+    home: str = ""
+    moves: int = 0
+    is_leaving: bool = False
+    away_s: float = 0.0
 
 
 class _Noted(msgspec.Struct):
@@ -72,6 +81,20 @@ async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str |
     spans = [(every, mine), (prefix_end(mine), prefix_end(every))]
     pages = await asyncio.gather(*(core.page(Range(*span, limit=1)) for span in spans))
     return next((name_in(page.items[0].key) for page in pages if page.items), None)
+
+
+async def replace_note(holder: Contender, note: ShardNote) -> None:
+    """Change the note of a holder, which keeps its token and its published value."""
+    core, lease = holder.spec.core, holder.lease
+    assert lease is not None
+    lease.value = msgspec.json.encode(msgspec.json.decode(lease.value) | {"note": note})
+    while (item := await core.get(lease.key)) is not None and item.lease == lease.id:
+        published = published_value(item.value)
+        value = lease.value if published is None else with_published_value(lease.value, published)
+        # A plain put could undo a `publish`, or create the key of a broken lock again.
+        is_same = Comparison(lease.key, Target.MOD_REVISION, Relation.EQUAL, item.mod_revision)
+        if (await core.write(Txn([is_same], [Put(lease.key, value, lease.id)]))).succeeded:
+            return
 
 
 class ShardQueues:
@@ -110,9 +133,9 @@ class ShardQueues:
         """Return the queue of a shard, beginning with the holder of its lock."""
         return sorted(self._queues[shard].values(), key=lambda claim: claim.revision)
 
-    def workers(self, shard: int, live: Collection[str]) -> list[str]:
-        """Return the live workers in the queue of a shard, in its order."""
-        return [claim.note.worker for claim in self.claims(shard) if claim.note.worker in live]
+    def notes(self, shard: int, live: Collection[str]) -> list[ShardNote]:
+        """Return the notes of the live workers in the queue of a shard, in its order."""
+        return [claim.note for claim in self.claims(shard) if claim.note.worker in live]
 
 
 def _claim_in(item: Item) -> Claim:

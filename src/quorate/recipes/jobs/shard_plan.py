@@ -2,13 +2,46 @@
 
 Every worker computes the same plan from the same owners, so no worker has to lead. A plan only
 spreads work. If two workers disagree, both queue for a shard's lock, and the lock decides.
+
+A shard that keeps failing tries one worker after another, but still counts as a shard of the worker
+in which that began, its *home*. Otherwise each of its moves would upset the balance, and a healthy
+shard would be interrupted to restore that, only to fail in the broken worker.
 """
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 
+from quorate.recipes.jobs.shard_locks import ShardNote
+
 NOBODY = ""
 """The owner of a shard for whose lock no live worker has queued."""
+
+
+def homes(holders: Sequence[ShardNote], workers: Collection[str]) -> list[str]:
+    """Return the worker for which each shard counts, given the note of its owner."""
+    return [note.home if note.home in workers else note.worker for note in holders]
+
+
+def planned(holders: Sequence[ShardNote], workers: Collection[str]) -> list[str]:
+    """Return a worker for each shard, given the note of its owner."""
+    counted = homes(holders, workers)
+    plan = balanced(counted, workers)
+    ordered = sorted(workers)
+    for shard, (note, home) in enumerate(zip(holders, counted, strict=True)):
+        if note.is_leaving:
+            # Each shard begins with another worker, so that those of a broken worker spread.
+            others = [worker for worker in ordered if worker != home]
+            start = shard % max(len(others), 1)
+            plan[shard] = [home, *others[start:], *others[:start]][note.moves % len(ordered)]
+        elif home != note.worker:
+            plan[shard] = note.worker
+    return plan
+
+
+def fails_everywhere(holders: Sequence[ShardNote], workers: int) -> bool:
+    """Return whether all shards keep failing, and between them have tried all workers."""
+    moves = max(2, workers - len(holders) + 1)
+    return all(note.failures and note.moves >= moves for note in holders)
 
 
 def balanced(owners: Sequence[str], workers: Collection[str]) -> list[str]:

@@ -12,8 +12,10 @@ All workers also share the lock with the job's name (`shard_admission`).
 """
 
 import asyncio
-import collections
 import math
+from collections import Counter
+
+from msgspec.structs import replace
 
 from quorate._util import clock
 from quorate._util.tasks import first_of, wait_for_event
@@ -21,10 +23,9 @@ from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.registration import STEP_IN_S, Registration
 from quorate.recipes.jobs.shard import Shard
 from quorate.recipes.jobs.shard_admission import Admission
-from quorate.recipes.jobs.shard_locks import ShardQueues
-from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, balanced
+from quorate.recipes.jobs.shard_locks import ShardNote, ShardQueues
+from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, fails_everywhere, homes, planned
 from quorate.recipes.jobs.state import JobState
-from quorate.recipes.jobs.status import RunRecord
 from quorate.recipes.jobs.supervisor import supervise
 from quorate.recipes.jobs.worker import Worker
 from quorate.store.api.errors import PermissionDenied
@@ -36,9 +37,6 @@ SETTLE_S = 2.0
 shard should move once, and not once for each of them."""
 PLAN_INTERVAL_S = 0.05
 """The least time between two plans, so that one plan covers many changes."""
-RECORDS_MAX = 10
-"""The most records that a worker writes in one second. All shards may fail at once, and the
-history of a job is short."""
 
 
 class ShardedJob:
@@ -56,8 +54,8 @@ class ShardedJob:
         self._must_plan = asyncio.Event()
         self._is_alone = False  # whether no lock of another layout was in use at the last look
         self._wanting_since = math.inf
-        self._records = collections.deque[RunRecord](maxlen=RECORDS_MAX)
-        self._has_records = asyncio.Event()
+        self._departures = Counter[int]()
+        worker.health.has_lost_work = self._has_lost_work
 
     async def run_once(self) -> None:
         """Work until the worker stops, and then wait for the shards."""
@@ -67,7 +65,6 @@ class ShardedJob:
             await first_of(
                 supervise(self._follow_queues, health, "cannot run"),
                 supervise(self._admission.maintain, health, "cannot run"),
-                supervise(self._keep_recording, health, "cannot record a run"),
                 self._worker.stopping.wait(),
             )
             self._stop_all(StopReason.SHUTDOWN)
@@ -85,6 +82,16 @@ class ShardedJob:
 
     def _holds_shard(self) -> bool:
         return any(shard.is_held for shard, _ in self._shards.values())
+
+    def _has_lost_work(self) -> bool:
+        """Return whether shards have left this worker because they failed, and none works here."""
+        if any(shard.has_worked for shard, _ in self._shards.values()):
+            return False
+        numbers = range(self._worker.spec.definition.shards)
+        claims = (claim for number in numbers for claim in self._queues.claims(number))
+        return self._worker.is_standing_down() or any(
+            claim.note.home == self._me != claim.note.worker for claim in claims
+        )
 
     def _note_admission(self) -> None:
         self._is_alone = False
@@ -154,15 +161,21 @@ class ShardedJob:
         if self._me not in workers:  # its registration has expired, but its locks may be valid
             return None
         numbers = range(self._worker.spec.definition.shards)
-        queues = [self._queues.workers(number, workers) for number in numbers]
-        owners = [queue[0] if queue else NOBODY for queue in queues]
-        plan = balanced(owners, workers)
+        queues = [self._queues.notes(number, workers) for number in numbers]
+        holders = [queue[0] if queue else ShardNote(NOBODY) for queue in queues]
+        if fails_everywhere(holders, len(workers)):
+            self._worker.fallback.begin()
+        plan = planned(holders, workers)
         for number, (shard, _) in self._shards.items():
-            if plan[number] != self._me and plan[number] in queues[number]:
+            if plan[number] != self._me and any(it.worker == plan[number] for it in queues[number]):
                 shard.stop(StopReason.MOVED)
-        for number, worker in self._stand_ins.assign(owners, plan, workers, now).items():
+        free = self._stand_ins.assign(homes(holders, workers), plan, workers, now)
+        for number, worker in free.items():
             if worker == self._me:
                 self._start(number)
+        for number, note in enumerate(holders):
+            if note.is_leaving and plan[number] == self._me:
+                self._start(number, replace(note, worker=self._me, is_leaving=False))
         wanted = [
             number
             for number in numbers
@@ -177,31 +190,14 @@ class ShardedJob:
             deadlines.append(self._wanting_since + SETTLE_S)
         return min((deadline for deadline in deadlines if deadline is not None), default=None)
 
-    def _start(self, number: int) -> None:
+    def _start(self, number: int, note: ShardNote | None = None) -> None:
         if number not in self._shards:
-            shard = Shard(self._worker, number, self._queues, self._record)
-            task = asyncio.create_task(shard.run(self._me))
+            admission = self._admission.contender
+            shard = Shard(self._worker, number, self._queues, admission, self._departures)
+            task = asyncio.create_task(shard.run(note or ShardNote(self._me)))
             task.add_done_callback(lambda _: self._must_plan.set())
             self._shards[number] = shard, task
 
     def _stop_all(self, reason: StopReason) -> None:
         for shard, _ in self._shards.values():
             shard.stop(reason)
-
-    # The history of the job.
-
-    def _record(self, record: RunRecord) -> None:
-        self._records.append(record)
-        self._has_records.set()
-
-    async def _keep_recording(self) -> None:
-        while True:
-            await self._has_records.wait()
-            self._has_records.clear()
-            await self._write_records()
-            await asyncio.sleep(1)
-
-    async def _write_records(self) -> None:
-        records = list(self._records)
-        self._records.clear()
-        await self._worker.repository.update(lambda state: state.new_records.extend(records))

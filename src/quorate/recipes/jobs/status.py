@@ -50,7 +50,8 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         attempts: The number of attempts used.
         worker: The process of the last attempt, as "host:pid"; empty if the run was skipped.
         outcome: Whether the run succeeded, failed or was skipped.
-        reason: The exception, or why the run was skipped or stopped; otherwise empty.
+        reason: The exception, or why the run was skipped or stopped; otherwise empty. A run that
+            is done after a retry has the error of the attempt before.
         triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
         count: How many scheduled times the record stands for. Counting stops at 10,000.
         last_scheduled: The last scheduled time if the record stands for several; otherwise None.
@@ -84,8 +85,8 @@ class ShardStatus(msgspec.Struct, frozen=True, kw_only=True):
         holder: The process that owns the shard, if any.
         running_since: About when the function started; None if it is not running. With a holder,
             that means that the function has returned, or is waiting to restart after a failure.
-        failures: How many times in a row the function has failed in that process. It is 0 again
-            once the function has run for 15 seconds.
+        failures: How many times in a row the function has failed, in whichever process. It is 0
+            again once the function has run for 15 seconds.
         error: The latest of those failures; otherwise empty.
     """
 

@@ -108,12 +108,13 @@ def _groups_of(shards: tuple[ShardStatus, ...]) -> list[ShardGroup]:
             key = str(shard.holder), _RUNNING if shard.running_since else _IDLE, ""
         groups[key].append(shard.shard)
     return [
-        ShardGroup(owner, label, len(numbers), _as_ranges(numbers), error)
+        ShardGroup(owner, label, len(numbers), as_ranges(numbers), error)
         for (owner, label, error), numbers in sorted(groups.items(), key=lambda item: item[0][0])
     ]
 
 
-def _as_ranges(numbers: list[int]) -> str:
+def as_ranges(numbers: list[int]) -> str:
+    """Format ascending numbers as in "0-3, 7"."""
     streaks = groupby(enumerate(numbers), lambda pair: pair[1] - pair[0])
     ranges = ([number for _, number in streak] for _, streak in streaks)
     return ", ".join(f"{each[0]}-{each[-1]}" if each[1:] else str(each[0]) for each in ranges)

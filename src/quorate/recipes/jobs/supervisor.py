@@ -5,21 +5,17 @@ import random
 from collections.abc import Awaitable, Callable
 
 from quorate._util.backoff import Backoff
-from quorate.errors import QuorateError
-from quorate.recipes.jobs.name_clash import NameTaken
 from quorate.store.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.store.health.registry import HealthIndicator
 
 RETRY_S = 1.0
 RETRY_MAX_S = 60.0
-FATAL_ERRORS = (*ACCESS_ERRORS, NameTaken)
-"""The errors that stop all jobs of a client, because a retry cannot help."""
 
 
 async def supervise(
     work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
 ) -> None:
-    """Retry `work` until it returns, and report each failure. Raises FATAL_ERRORS."""
+    """Retry `work` until it returns, and report each failure. Raises ACCESS_ERRORS."""
     loop = asyncio.get_running_loop()
     task = asyncio.current_task()
     assert task is not None
@@ -28,7 +24,7 @@ async def supervise(
         began = loop.time()
         try:
             return await work()
-        except FATAL_ERRORS:
+        except ACCESS_ERRORS:
             raise
         except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
             if task.cancelling():  # even if `work` has turned the cancellation into an error
@@ -46,21 +42,21 @@ class JobSupervisor:
     """Runs the background tasks of a client's jobs with `supervise`.
 
     Attributes:
-        denial: Resolves to the first of the `FATAL_ERRORS`, such as a missing permission.
+        denial: Resolves to the first denial of access, which stops all jobs of the client.
     """
 
     def __init__(self) -> None:
-        self.denial: asyncio.Future[QuorateError] = asyncio.get_running_loop().create_future()
+        self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
 
     def spawn(
         self, work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
     ) -> asyncio.Task[None]:
-        """Start a task that retries `work` until it returns, or fails permanently."""
+        """Start a task that retries `work` until it returns, or is denied access."""
 
         async def run() -> None:
             try:
                 await supervise(work, health, effect)
-            except FATAL_ERRORS as error:
+            except ACCESS_ERRORS as error:
                 if not self.denial.done():
                     self.denial.set_result(error)
 

@@ -65,6 +65,14 @@ class Fleet:
         del self.clients[host]
         self._world.host(host).crash()
 
+    async def on[T](self, host: str, function: Callable[[], T]) -> T:
+        """Call a function that reads the clock of a worker's host, such as `health` or `held`."""
+
+        async def call() -> T:
+            return function()
+
+        return await self._world.host(host).run(call)
+
     async def status(self) -> JobStatus:
         (status,) = await self.operator.jobs.list()
         return status

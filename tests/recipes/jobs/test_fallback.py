@@ -1,0 +1,135 @@
+"""Work leaves a broken worker or a broken release, and comes back for another try."""
+
+import asyncio
+import socket
+
+import pytest
+
+from quorate import Health, HealthReason
+from support.recipes.jobs.shards import JOB, Fleet
+from support.simulator import World, simulate
+from support.waiting import eventually
+
+
+def fleet_with(world: World, broken: set[str]) -> Fleet:
+    """Return a fleet whose function raises on the hosts that are in `broken` at that time."""
+
+    async def work(run: object) -> None:
+        if socket.gethostname() in broken:
+            raise ConnectionError("wrong password")
+        await asyncio.Event().wait()
+
+    fleet = Fleet(world)
+    fleet.work = work
+    return fleet
+
+
+async def health(fleet: Fleet, host: str) -> Health:
+    return await fleet.on(host, fleet.clients[host].health)
+
+
+def starts_on(fleet: Fleet, host: str) -> int:
+    return sum(call.host == host for call in fleet.calls)
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_broken_worker_loses_its_shards_and_gets_ever_rarer_chances(world: World) -> None:
+    """Its two shards fail twice each, and move. They come back after 300 s, and then after 600 s.
+    The four shards of the healthy workers run without a break."""
+    broken = {"a"}
+    fleet = fleet_with(world, broken)
+    fleet.start("b", "c", shards=6, ttl=60)
+    await asyncio.sleep(10)
+    fleet.start("a", shards=6, ttl=60)
+    await asyncio.sleep(30)
+    moved = {call.run.shard for call in fleet.calls if call.host == "a"}
+    others = [call for call in fleet.running if call.run.shard not in moved]
+    assert (fleet.loads, starts_on(fleet, "a"), len(others)) == ([3, 3], 4, 4)
+    assert [bool(await health(fleet, host)) for host in "abc"] == [False, True, True]
+    await asyncio.sleep(800)
+    assert (fleet.loads, starts_on(fleet, "a")) == ([3, 3], 8)
+    broken.clear()
+    await asyncio.sleep(150)
+    assert (fleet.loads, (await health(fleet, "a")).problems) == ([2, 2, 2], ())
+    assert not any(call.ended for call in others)
+
+
+@simulate(seeds=1)
+async def test_a_shard_that_fails_once_stays_in_its_worker(world: World) -> None:
+    broken = {"a", "b"}
+    fleet = fleet_with(world, broken)
+    fleet.start("a", shards=2)
+    await eventually(lambda: len(fleet.calls) == 2)
+    broken.clear()
+    fleet.start("b", shards=2)
+    await asyncio.sleep(10)
+    assert [call.host for call in fleet.calls] == ["a", "a", "a", "a", "b"]
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_shard_that_has_recovered_does_not_move_to_the_next_new_worker(
+    world: World,
+) -> None:
+    """It had asked for another worker when there was none."""
+    broken = {"a"}
+    fleet = fleet_with(world, broken)
+    fleet.start("a", shards=1)
+    await eventually(lambda: len(fleet.calls) == 2)
+    broken.clear()
+    await asyncio.sleep(70)
+    fleet.start("b", shards=1)
+    await asyncio.sleep(10)
+    assert [call.host for call in fleet.calls] == ["a", "a", "a"]
+
+
+@pytest.mark.parametrize(("old", "new"), [(2, 3), (2, 0)], ids=["other shards", "a singleton"])
+@simulate(seeds=1)
+async def test_the_old_release_works_while_the_new_one_fails(
+    world: World, old: int, new: int
+) -> None:
+    """The new release fails three times, within 3 s. It tries again after 60 s, and then after
+    240 s, unless an operator triggers the job."""
+    broken = {"new"}
+    fleet = fleet_with(world, broken)
+    fleet.start("old", shards=old, ttl=30)
+    await eventually(lambda: fleet.loads == [old])
+    fleet.start("new", shards=new, ttl=30)
+    await asyncio.sleep(30)
+    assert [call.host for call in fleet.running] == old * ["old"]
+    reasons = {problem.reason for problem in (await health(fleet, "new")).problems}
+    assert HealthReason.SINGLETON_FAILING in reasons
+    first_try = starts_on(fleet, "new")
+    await asyncio.sleep(60)
+    second_try = starts_on(fleet, "new")
+    await asyncio.sleep(100)
+    assert 0 < first_try < second_try == starts_on(fleet, "new")
+    assert [call.host for call in fleet.running] == old * ["old"]
+    broken.clear()
+    await fleet.operator.jobs.trigger(JOB)
+    await asyncio.sleep(25)
+    assert [call.host for call in fleet.running] == (new or 1) * ["new"]
+    assert not (await health(fleet, "new")).problems
+
+
+@simulate(seeds=1)
+async def test_a_repaired_worker_of_the_new_release_starts_at_once(world: World) -> None:
+    fleet = fleet_with(world, {"new"})
+    fleet.start("old", shards=2)
+    await eventually(lambda: fleet.loads == [2])
+    fleet.start("new", shards=3)
+    await asyncio.sleep(15)
+    fleet.start("repaired", shards=3)
+    await asyncio.sleep(15)
+    assert [call.host for call in fleet.running] == 3 * ["repaired"]
+
+
+@simulate(seeds=1)
+async def test_a_release_with_one_healthy_worker_stays_active(world: World) -> None:
+    fleet = fleet_with(world, {"broken"})
+    fleet.start("old", shards=2)
+    await eventually(lambda: fleet.loads == [2])
+    fleet.start("broken", "healthy", shards=3)
+    await asyncio.sleep(30)
+    assert ([call.host for call in fleet.running], starts_on(fleet, "old")) == (3 * ["healthy"], 2)
