@@ -34,8 +34,8 @@ Source = Callable[[Database, Path, pytest.MonkeyPatch], Any]
 
 
 def query_as_recovery(source: Any, query: str) -> list[tuple[Any, ...]]:
-    with closing(OwnDatabase("orders", source)) as database:
-        return database._run(query)
+    with closing(OwnDatabase("orders", source)) as database, database._connection() as dialect:
+        return dialect.sql.execute_raw(query)
 
 
 def with_driver(url: str, driver: str) -> str:

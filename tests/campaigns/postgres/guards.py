@@ -90,7 +90,7 @@ async def started(world: World, *names: str) -> list[Program]:
 
 
 def roll_back(world: World, server: ModelServer, standby: Any) -> None:
-    """Restore a snapshot of the disk, which the database takes for a restart."""
+    """Restore a snapshot of a running machine, which the database does not notice."""
     standby.head = replace(standby.head, is_intact=True)
     fail_over(world, server, standby)
 
@@ -237,7 +237,7 @@ def _without_grace(_: object, results: object, __: int) -> object:
     return results
 
 
-def _ignores_grace(self: PostgresDatabase, _: float) -> None:
+def _ignores_grace(self: PostgresDatabase, _: object) -> None:
     self.renewal_validity_s = math.inf
 
 
@@ -246,7 +246,7 @@ GUARDS = {
         (follower, "_with_grace", replaced_by(_without_grace)), lost_holder, promise="exclusion"
     ),
     "a holder relies on a renewal for less than the grace period": Guard(
-        (PostgresDatabase, "_set_grace", replaced_by(_ignores_grace)),
+        (PostgresDatabase, "_note_terms", replaced_by(_ignores_grace)),
         partial(lost_holder, ttl_s=60.0),
         promise="exclusion",
     ),

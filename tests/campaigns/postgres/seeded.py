@@ -75,6 +75,12 @@ def fail_over(world: World, server: ModelServer, standby: Tables) -> None:
     world.host("db").restart()
 
 
+def restart_cleanly(world: World, server: ModelServer) -> None:
+    """Shut the server down, and start it again."""
+    server.tables.restart()
+    fail_over(world, server, server.tables)
+
+
 def _setting(world: World, faults_s: float) -> Setting:
     return Setting(
         URL,

@@ -36,7 +36,7 @@ class Server:
             with_short_lock_timeout=lambda statement: statement,
         )
         self.dialect.problems.return_value = []
-        self.execute = self.dialect.sql.execute_raw
+        self.execute = self.dialect.query_primary = self.dialect.sql.execute_raw
         self.execute.return_value = [(id,)]
 
     def __call__(self) -> Any:

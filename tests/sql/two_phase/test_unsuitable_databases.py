@@ -22,13 +22,14 @@ POSTGRESQL = {
     "server_version_num": "130000",
     "max_prepared_transactions": "1",
     "fsync": "on",
-    "in_recovery": "false",
+    "transaction_read_only": "off",
 }
 MARIADB = {
     "version": "10.11.14-MariaDB",
     "innodb_flush_log_at_trx_commit": "1",
     "log_bin": "ON",
     "sync_binlog": "1",
+    "read_only": "OFF",
 }
 
 
@@ -38,7 +39,7 @@ MARIADB = {
         ({"server_version_num": "120020"}, "PostgreSQL 12"),
         ({"max_prepared_transactions": "0"}, "max_prepared_transactions"),
         ({"fsync": "off"}, "fsync = on"),
-        ({"in_recovery": "true"}, "standby"),
+        ({"transaction_read_only": "on"}, "standby"),
     ],
 )
 def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
@@ -54,6 +55,8 @@ def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
         ({"version": "11.2.6-MariaDB"}, "MDEV-37141"),
         ({"version": "12.0.2-MariaDB", "sync_binlog": "0"}, "sync_binlog = 1"),
         ({"innodb_flush_log_at_trx_commit": "0"}, "innodb_flush_log_at_trx_commit = 1"),
+        ({"read_only": "NO_LOCK_NO_ADMIN"}, "primary"),
+        ({"innodb_read_only": "ON"}, "primary"),
         ({"wsrep_on": "ON"}, "Galera"),
         ({"wsrep_on": "ON", "log_bin": "OFF", "sync_binlog": "0"}, "Galera"),
     ],
@@ -76,7 +79,7 @@ def test_settings_of_mariadb(change: dict[str, str], text: str) -> None:
     ],
 )
 def test_settings_of_mysql(change: dict[str, str], setting: str) -> None:
-    safe = MARIADB | {"version": "8.4.0", "xa_detach_on_prepare": "ON", "read_only": "OFF"}
+    safe = MARIADB | {"version": "8.4.0", "xa_detach_on_prepare": "ON"}
     assert [problem.setting for problem in mysql_problems(safe | change, [])] == [setting]
 
 

@@ -57,6 +57,7 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
         live_bytes: The size of the entries and snapshots of all stores in the schema.
         ahead_s: The least by which the server's clock is ahead of this machine's, or behind it if
             this is negative.
+        is_restarted: Whether the head is not intact only because of a clean restart.
     """
 
     server: DatabaseFacts
@@ -66,6 +67,7 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
     standbys: int
     live_bytes: int
     ahead_s: float
+    is_restarted: bool = False
 
 
 @on_selector_loop
@@ -81,11 +83,12 @@ async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
         )
         if (head := (await table.exchange(None, flush=False)).head) is None:
             raise StoreMissing(f"there is no store at {url}")
+        is_restarted = not head.is_intact and await table.is_restarted()
         machine = await read_store(table, str(url))
     info = machine.read(messages.Info())
     assert isinstance(info, StoreInfo)
     counts = int(standbys or 0), int(live_bytes or 0)
-    return DatabaseSurvey(server, head, info, machine.is_retired, *counts, ahead_s)
+    return DatabaseSurvey(server, head, info, machine.is_retired, *counts, ahead_s, is_restarted)
 
 
 def diagnose_failure(error: RequestFailed) -> Finding:
@@ -141,7 +144,7 @@ def diagnose_database(survey: DatabaseSurvey) -> Iterator[Finding]:
             "run an NTP client (chrony, systemd-timesyncd) on each host. Schedules follow the "
             "database's clock; slew it, because a step forward can expire locks early",
         )
-    yield from _failover(survey.head)
+    yield from _failover(survey.head, survey.is_restarted)
     yield from _deployment(survey)
 
 
@@ -175,11 +178,11 @@ def _size(survey: DatabaseSurvey) -> Iterator[Finding]:
         )
 
 
-def _failover(head: Head) -> Iterator[Finding]:
+def _failover(head: Head, is_restarted: bool) -> Iterator[Finding]:
     ago_s = (head.current_ms - head.grace_until_ms + head.grace_ms) / 1000
-    if not head.is_intact:
+    if not (head.is_intact or is_restarted):
         when = "since a program last used the store"
-    elif head.epoch_slot and ago_s < RECENT_S:
+    elif head.grace_until_ms and ago_s < RECENT_S:
         when = f"less than {int(ago_s / 60) + 1} min ago"
         if (left_s := head.grace_ms / 1000 - ago_s) > 0:
             when = f"just now, so no new lock is granted for {left_s:.0f} s"
@@ -187,9 +190,9 @@ def _failover(head: Head) -> Iterator[Finding]:
         return
     yield Finding(
         FindingCode.RECENT_FAILOVER,
-        f"the database was failed over or restored {when}",
-        "make sure that the old primary is stopped. Programs recover by themselves, but the writes "
-        "just before may be lost. This is reported for an hour",
+        f"the database crashed, was failed over or was restored {when}",
+        "after a failover or a restore, make sure that the old primary is stopped; the writes just "
+        "before may be lost. Programs recover by themselves. This is reported for an hour",
         is_warning=True,
     )
 
@@ -225,7 +228,7 @@ def _deployment(survey: DatabaseSurvey) -> Iterator[Finding]:
     if not server.has_timeline:
         yield Finding(
             FindingCode.NO_TIMELINE,
-            "this role cannot read the server's timeline, so each restart counts as a failover",
+            "this role cannot read the server's timeline, so a clean restart counts as a failover",
             "grant it EXECUTE on pg_control_system, pg_current_wal_lsn and pg_walfile_name",
             is_warning=True,
         )

@@ -22,8 +22,9 @@ decision here requires an existing, open counter, so deleting a closed one keeps
 `examples/specs/key_per_transaction.py` shows the other design failing.
 
 A transaction that began before a failover or a restore may have lost its decision. If an operator
-decides such a transaction, that *adoption* is recorded under a key of its own, which is never
-changed or deleted.
+or its own coordinator decides such a transaction, that *adoption* is recorded under a key of its
+own, which is never changed or deleted. A clean restart of PostgreSQL also gives the store a new id,
+but loses no decision, so the counters of such a *complete* id are treated like the present ones.
 
 A store has one log for each name, and users need the read and write permissions for that name.
 """
@@ -32,7 +33,7 @@ import enum
 import secrets
 import time
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
 
 import msgspec
@@ -44,7 +45,7 @@ from quorate.recipes.keys.lock_fence import without_fences
 from quorate.recipes.keys.names import key_prefix
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 from quorate.store.api.errors import WrongStore
-from quorate.store.api.items import Item, Items
+from quorate.store.api.items import Item
 from quorate.store.api.key_layout import DECISION_LOG_PREFIX
 from quorate.store.api.messages import Operation
 from quorate.store.api.results import WriteResult
@@ -117,10 +118,18 @@ class DecisionLog:
         reuse_s: Seconds after its last change for which a counter is reused. The garbage collector
             closes idle counters, and a transaction that used a closed one would be aborted.
         name: The name of the log, within the client's namespace.
+        complete_ids: Returns the former ids of the store under which it has lost no write.
     """
 
-    def __init__(self, client: Client, reuse_s: float, name: str = DEFAULT_LOG) -> None:
+    def __init__(
+        self,
+        client: Client,
+        reuse_s: float,
+        name: str = DEFAULT_LOG,
+        complete_ids: Callable[[], Collection[int]] = frozenset,
+    ) -> None:
         self._client = client
+        self._complete_ids = complete_ids
         self._prefix = log_prefix(name)
         self._tag = log_tag(qualified_name(client.namespace, name))
         self._reuse_s = reuse_s
@@ -210,9 +219,11 @@ class DecisionLog:
         self._txn(key.version == 0, then=[key.put(decision.value)])
         return self.read(id)
 
-    def items(self) -> Items:
+    def items(self) -> list[Item]:
         """Return the counters that were created in this store, and not before a restore."""
-        return self._client.range(prefix=f"{self._prefix}{self._learn_store_id():x}.")
+        ids = self._learn_store_id(), *self._complete_ids()
+        prefixes = tuple(f"{self._prefix}{id:x}.".encode() for id in ids)
+        return [it for it in self._client.range(prefix=self._prefix) if it.key.startswith(prefixes)]
 
     def close(self, item: Item, store_id: int) -> None:
         """Make a counter's count final, unless the counter has changed since `item` was read."""
@@ -223,11 +234,11 @@ class DecisionLog:
         closed = msgspec.structs.replace(
             CounterRecord.of(item), closed=True, written_at=time.time()
         )
-        self._write(key.value == item.value, key, closed, store_id)
+        self._write(key.value == item.value, key, closed, self._successor(store_id))
 
     def delete(self, item: Item, store_id: int) -> None:
         """Delete a closed counter. See `GarbageCollector` for when that is safe."""
-        without_fences(self._client.delete, item.key, store_id=store_id)
+        without_fences(self._client.delete, item.key, store_id=self._successor(store_id))
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
         key = self._prefix + id.counter_name
@@ -260,7 +271,17 @@ class DecisionLog:
         # Suppose that billing and search share a database server, and billing crashes after it has
         # decided to commit. The recovery of search finds one of the branches, but no counter in
         # its own log. If that counted as FORGOTTEN, search would roll the committed branch back.
-        return id.store_id != store_id or not self.has_tag_of(id)
+        is_own = id.store_id == store_id or id.store_id in self._complete_ids()
+        return not (is_own and self.has_tag_of(id))
+
+    def _successor(self, store_id: int) -> int:
+        """Return the id that a write must name which concerns a counter of this id."""
+        # Read the present id first. If the store is then replaced by one that lacks writes of the
+        # counter, the write is rejected.
+        if store_id not in self._complete_ids():
+            return store_id
+        present_id = self._learn_store_id()
+        return present_id if store_id in self._complete_ids() else store_id
 
     def _key(self, id: TransactionId) -> Key:
         return Key(self._prefix + id.counter_name)

@@ -11,6 +11,7 @@ acts too early, it aborts a transaction that could have committed, but does so i
 
 import enum
 import time
+from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -42,6 +43,8 @@ STUCK_S = 4.0
 without an error. Another process may be finishing the branch at the same moment."""
 SWEEP_MAX_S = 5.0
 """The longest interval between sweeps, so that such a branch is reported soon."""
+OWN_ABORTS_MAX = 1_000
+"""How many of its latest unfinished aborts a process remembers."""
 
 
 class Outcome(str, enum.Enum):  # noqa: UP042 (a StrEnum would print without its class)
@@ -133,6 +136,14 @@ class Recovery:
         self._stuck = {name: health.indicator(f"recovery of {name}") for name in self._foreign}
         # For each resource, when a sweep first tried to finish each branch that is still prepared.
         self._first_tried: dict[str, dict[str, float]] = {}
+        self._own_aborts = deque[TransactionId](maxlen=OWN_ABORTS_MAX)
+
+    def note_abort(self, id: TransactionId) -> None:
+        """Remember that this process has aborted a transaction, of which a branch may be left."""
+        # A crash of the database interrupts a commit, and also gives the store a new id. Recovery
+        # could then not decide the transaction, and its rows would stay locked until an operator
+        # does, although this process knows that it was never committed.
+        self._own_aborts.append(id)
 
     def close(self) -> None:
         """End the problems that sweeps have reported."""
@@ -211,6 +222,8 @@ class Recovery:
             raise
         if decision is not Decision.COMMITTED and self._has_commit_marker(id):
             return Decision.COMMITTED
+        if decision is Decision.FOREIGN and id in self._own_aborts.copy():
+            return self._decisions.adopt(id, Decision.ABORTED)
         return decision
 
     def outcome(self, id: TransactionId) -> Outcome:

@@ -19,6 +19,7 @@ XA_SETTINGS = (
     "sync_binlog",
     "binlog_format",
     "read_only",
+    "innodb_read_only",
     "wsrep_on",
     "xa_detach_on_prepare",
 )
@@ -48,6 +49,11 @@ SQLITE = Problem(
     "database",
     "SQLite does not support two-phase commit",
     "use the outbox, or PostgreSQL, MySQL or MariaDB",
+)
+READ_ONLY = Problem(
+    "read_only",
+    "the server is a standby or is read-only, so it cannot list or finish prepared transactions",
+    "connect to the primary",
 )
 STAYS_ATTACHED = Problem(
     "xa_detach_on_prepare",
@@ -81,12 +87,8 @@ def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
         )
     if settings["fsync"] != "on":
         yield Problem("fsync", "a power loss could undo a prepared transaction", "set fsync = on")
-    if settings["in_recovery"] == "true":
-        yield Problem(
-            "database",
-            "the server is a standby, which cannot finish prepared transactions",
-            "connect to the primary",
-        )
+    if settings["transaction_read_only"] == "on":
+        yield READ_ONLY
 
 
 def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
@@ -116,16 +118,12 @@ def mysql_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> 
             "a replica could deadlock on XA transactions that are logged as statements",
             "set binlog_format = ROW",
         )
-    if settings["read_only"] == "ON":
-        yield Problem(
-            "read_only",
-            "the server is read-only, so it is probably a replica",
-            "connect to the primary",
-        )
     yield from _xa_problems(settings, other_tables)
 
 
 def _xa_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
+    if settings["read_only"] != "OFF" or settings.get("innodb_read_only") == "ON":
+        yield READ_ONLY
     if settings["innodb_flush_log_at_trx_commit"] not in ("1", "3"):
         yield Problem(
             "innodb_flush_log_at_trx_commit",

@@ -50,6 +50,8 @@ class StoreTarget(ABC):
             a write when space is low. If not, it only tells its total usage when it is asked.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
+        complete_ids: The former ids of the store under which it has certainly lost no write. Known
+            once connected.
         job_records_max: How many records of its runs each job keeps.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
         has_replicas: Whether `replicas` works. If not, the dashboard shows the status table.
@@ -62,6 +64,7 @@ class StoreTarget(ABC):
     has_slow_renewals = False
     meters_keys = True
     renewal_validity_s = math.inf
+    complete_ids: frozenset[int] = frozenset()
     job_records_max = 100
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
     has_replicas = False

@@ -281,27 +281,21 @@ def test_only_a_flush_and_an_epoch_change_commit_synchronously(
         client.get("x")  # declares the epoch change
         client.put("x", "2")
         seen = database.sql("SELECT * FROM seen")
-    assert seen == [("INSERT", used), ("UPDATE", used), ("INSERT", "off"), ("UPDATE", used)]
+    change, mark = [("INSERT", used), ("UPDATE", used)], ("UPDATE", "off")
+    assert seen == [*change, mark, ("INSERT", "off"), ("UPDATE", used)]
 
 
-@pytest.mark.parametrize("change", ["restart", "timeline", "denied"])
-def test_a_restart_is_an_epoch_change_unless_the_timeline_is_known_to_be_the_same(
-    database: Any, change: str
+def test_a_role_that_may_not_read_the_timeline_changes_the_epoch_once_for_a_restart(
+    database: Any,
 ) -> None:
+    database.sql("REVOKE EXECUTE ON FUNCTION pg_control_system FROM PUBLIC")
     with client_of(database) as client:
         before = client.info().store_id
-        if change == "denied":
-            database.sql("REVOKE EXECUTE ON FUNCTION pg_control_system FROM PUBLIC")
-        timeline = "'another'" if change == "timeline" else "timeline"
-        database.sql(
-            "UPDATE quorate.quorate_head "
-            f"SET instance = 'earlier', timeline = {timeline}, txid = txid_current()"
-        )
+        database.sql("UPDATE quorate.quorate_head SET instance = 'earlier', txid = txid_current()")
         client.put("x", "1")
         after = client.info().store_id
         client.put("x", "2")
-        assert (after == before) == (change == "restart")
-        assert client.info().store_id == after
+        assert before < after == client.info().store_id
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from quorate.store.transports.postgres.link import UNDELIVERED_MAX, DatabaseConn
 from support.simulator import World, simulate
 
 GET = messages.Get(b"x")
-TERMS = LinkTerms(epoch=1, losses=0, grace_s=20)
+TERMS = LinkTerms(epoch=1, losses=0, grace_s=20, store_id=1, complete_ids=frozenset())
 
 
 class Setup:
@@ -148,7 +148,9 @@ async def test_the_wait_for_admission_does_not_count_as_silence(world: World) ->
 @simulate(seeds=1)
 async def test_each_admission_reports_the_grace_period_of_the_store(world: World) -> None:
     setup, periods_s = Setup(), list[float]()
-    setup.connector = DatabaseConnector(lambda _: setup.host, periods_s.append)
+    setup.connector = DatabaseConnector(
+        lambda _: setup.host, lambda it: periods_s.append(it.grace_s)
+    )
     await setup.connect()
     await setup.connect(TERMS._replace(grace_s=5))
     assert periods_s == [TERMS.grace_s, 5]

@@ -11,8 +11,9 @@ in a cluster.
 
 `follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
 `store_clock` and `notifications`. `epochs` has the rule for a failover that loses the end of the
-log, and `admin` has the operations that the operators' commands need. `connection` and `sql_table`
-import psycopg, which the extra ``quorate[postgres]`` installs, so call `require_extra` first.
+log, and `restarts` applies it to each start of the server. `admin` has the operations that the
+operators' commands need. `connection` and `sql_table` import psycopg, which the extra
+``quorate[postgres]`` installs, so call `require_extra` first.
 
 The design is specified in `examples/specs/database_log.py`, `database_flush.py` and
 `database_failover.py`, and explained in docs/design/other-stores.md.

@@ -33,7 +33,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
         is_pooled: Whether a pooler is in between, so that processes poll.
         synchronous_standby_names: That setting; "" if replication is asynchronous.
         fsync: That setting. Without it, a crash of the host can lose writes unnoticed.
-        has_timeline: False if the server denies its identity, so that each restart counts as a
+        has_timeline: False if the server denies its identity, so that a clean restart counts as a
             failover.
         table_bytes: The size of the tables of all stores in the schema, with their dead rows.
         notify_error: The error of a trial notification; None if that has succeeded.

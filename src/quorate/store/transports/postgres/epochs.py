@@ -1,9 +1,10 @@
-"""Epoch changes: what follows a failover or a restore, which may have lost the end of the log.
+"""Epoch changes: what follows a start of the server, a failover or a restore.
 
 With asynchronous replication, the primary may grant a lock to A, and die before the standby has the
 entry. The promoted standby knows nothing of A. Without this rule it would grant the same lock to B,
 with the same fencing token, while A still relied on it. Nobody can tell from the surviving log
-whether entries were lost, so every failover is treated as if they were:
+whether entries were lost, so every failover is treated as if they were. So is a crash, which looks
+exactly like the start of a backup (see `restarts`):
 
 1. The database appends nothing but an epoch change to a log that has been moved (`Head.is_intact`),
    and each append names its epoch, so no request from an earlier epoch takes effect in the new one.
@@ -15,15 +16,21 @@ whether entries were lost, so every failover is treated as if they were:
 A contender whose key has survived needs no delay. Every lost contender queued behind it, so none of
 them has held the lock for as long as the survivor's lease has been valid without interruption.
 
+A clean restart changes the epoch, too, because the server may have started from a copy of its disk,
+whose original has gone on to issue tokens. But the original then did that in a later epoch, so the
+epoch that ended with the shutdown is *complete*. Its writes in flight and its decisions can thus be
+resolved as usual. A clean restart begins no grace period.
+
 All of this assumes that the old primary has stopped before the epoch change is declared.
 """
 
+import re
 import secrets
 
-from quorate.store.api import key_layout, store_ids
+from quorate.store.api import key_layout, messages, store_ids
 from quorate.store.api.store_format import RELEASE
 from quorate.store.api.values import prefix_end
-from quorate.store.state.cursor import LEASE
+from quorate.store.state.cursor import LEASE, VALUE
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.store.transports.postgres.table import Append, Head
@@ -31,6 +38,8 @@ from quorate.store.transports.postgres.table import Append, Head
 GRACE_S = 20.0
 """The default grace period. A longer one lets holders outlast longer outages of the database, and
 delays new contenders for longer after a failover."""
+COMPLETE_IDS_MAX = 256
+"""After so many more clean restarts, an id counts as one under which writes may have been lost."""
 
 
 def new_epoch(clock_ms: int) -> int:
@@ -46,19 +55,33 @@ def is_change_due(head: Head, lost_epoch: int) -> bool:
         lost_epoch: The latest epoch of which this process has applied entries that are no longer
             in the log; 0 for none.
     """
-    # A server whose disk was rolled back to a snapshot looks as if it had only been restarted.
+    # A virtual machine that was rolled back with its memory looks as if nothing had happened.
     # Only a process that has seen the lost entries can tell, so its word counts, too.
     return not head.is_intact or head.epoch <= lost_epoch
 
 
-def declaration(head: Head, lost_epoch: int) -> Append:
+def declaration(head: Head, lost_epoch: int, *writes: messages.Write) -> Append:
     """The request that changes the epoch. If several processes send one, only the first counts."""
     # The new primary's clock may be behind the old one's. An epoch from that clock alone could be
     # lower than the last, and so would the store's new id and its fencing tokens: a fence would
     # then accept the lost holder of a lock, and reject the new one.
     epoch = max(new_epoch(head.clock_ms), head.epoch + 1, lost_epoch + 1)
-    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, epoch=epoch))
+    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, 0, 0, list(writes), epoch))
     return Append(entry, head.epoch, new_epoch=epoch)
+
+
+def resumption(head: Head, machine: StateMachine) -> Append:
+    """The epoch change for a clean restart. It records that the id of `machine` is complete."""
+    ids = [*complete_ids(machine), machine.store_id][-COMPLETE_IDS_MAX:]
+    put = messages.Put(key_layout.COMPLETE_IDS_KEY, b" ".join(b"%x" % id for id in ids))
+    commands: list[messages.Command] = [messages.OpenSession(), put, messages.CloseSession()]
+    return declaration(head, 0, messages.Write(secrets.randbits(63), 1, 1, 0, commands))
+
+
+def complete_ids(machine: StateMachine) -> list[int]:
+    """Return the former ids of a store of which its log has every write, oldest first."""
+    item = machine.keyspace.get(key_layout.COMPLETE_IDS_KEY)
+    return [int(id, 16) for id in re.findall(rb"[0-9a-f]+", item[VALUE] if item else b"")]
 
 
 def has_survived(slot: int, epoch: int, head: Head) -> bool:

@@ -37,13 +37,14 @@ from quorate.store.replication.watchers import Watchers
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.backlog import FlushNotice
 from quorate.store.transports.native.session import FRAME_TTL_S
-from quorate.store.transports.postgres import notifications, snapshots
+from quorate.store.transports.postgres import epochs, notifications, snapshots
 from quorate.store.transports.postgres.log_reader import LogReader, Outcomes
 from quorate.store.transports.postgres.store_copy import StoreCopy
 from quorate.store.transports.postgres.table import (
     Append,
     AppendBlocked,
     AppendFailed,
+    Head,
     LogTable,
     TableOpener,
     TablesLocked,
@@ -77,11 +78,19 @@ class LinkTerms(NamedTuple):
         epoch: All writes over this link are appended in this epoch, or not at all.
         losses: See `LogReader.losses`.
         grace_s: The store's grace period.
+        store_id: The store's present id.
+        complete_ids: See `epochs.complete_ids`.
     """
 
     epoch: int
     losses: int
     grace_s: float
+    store_id: int
+    complete_ids: frozenset[int]
+
+    def continues(self, former: LinkTerms) -> bool:
+        """Return whether the log has all that was appended under earlier terms."""
+        return self.epoch == former.epoch or former.store_id in self.complete_ids
 
 
 class FollowerClient(Requester, Protocol):
@@ -235,7 +244,7 @@ class LogFollower:
         self._changed_keys: list[bytes] = []  # by the latest own entry
         self._is_snapshot_due = False
         self._upload: snapshots.SnapshotUpload | None = None
-        self._epoch = 0  # in which clients were last admitted
+        self._terms: LinkTerms | None = None  # as of the start of the latest service
         self._notified_slot = 0
         self._active_at = 0.0  # when a client last wrote or began a watch
         self._denials = 0
@@ -398,29 +407,35 @@ class LogFollower:
         assert head is not None
         if self._service is None:
             self._service = _Service(copy.machine, self._wake, can_listen=table.can_listen)
-            self._report_epoch(copy.epoch, head.grace_ms, head.grace_left_ms)
+            terms = self._present_terms(copy, head)
+            self._report_epoch(terms, head)
+            self._terms = terms
         self._service.can_listen = table.can_listen
         while self._joining:
             client = self._joining.pop(0)
             self._service.clients[client] = None
-            client.admit(LinkTerms(copy.epoch, self.reader.losses, head.grace_ms / 1000))
+            client.admit(self._present_terms(copy, head))
         return self._service
 
-    def _report_epoch(self, epoch: int, grace_ms: int, grace_left_ms: int) -> None:
-        if not self._epoch and self._grace_s and int(1000 * self._grace_s) != grace_ms:
+    def _present_terms(self, copy: StoreCopy, head: Head) -> LinkTerms:
+        ids = copy.machine.store_id, frozenset(epochs.complete_ids(copy.machine))
+        return LinkTerms(copy.epoch, self.reader.losses, head.grace_ms / 1000, *ids)
+
+    def _report_epoch(self, terms: LinkTerms, head: Head) -> None:
+        former = self._terms
+        if former is None and self._grace_s and int(1000 * self._grace_s) != head.grace_ms:
             log.warning(
                 "failover_grace in the URL is ignored: the store at %s was created with %g s",
                 self._name,
-                grace_ms / 1000,
+                head.grace_ms / 1000,
             )
-        if self._epoch not in (0, epoch):
+        if former is not None and not terms.continues(former):
             log.warning(
-                "the database of %s has failed over or was restored, so the store has a new id; "
-                "new contenders for locks wait for up to %.0f s",
+                "the database of %s has crashed, failed over or been restored, so the store has a "
+                "new id; new contenders for locks wait for up to %.0f s",
                 self._name,
-                grace_left_ms / 1000,
+                head.grace_left_ms / 1000,
             )
-        self._epoch = epoch
 
     def _interrupt(self) -> None:
         """Drop all admitted clients. They attach again, and resend what is pending."""

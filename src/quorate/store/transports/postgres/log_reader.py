@@ -74,6 +74,7 @@ class LogReader:
         self._name = name
         self._is_passive = is_passive
         self._lost_epoch = 0
+        self._unverified: tuple[int, int] | None = None  # the store id and epoch of a former copy
         self._is_ahead = False  # whether the copy has expired leases that the log has not
 
     @property
@@ -103,16 +104,22 @@ class LogReader:
         is_loading = False
         while True:
             head = self._check(tail, is_loading)
-            if self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch):
+            if self._must_change_epoch(head):
                 self.on_interruption()
-                tail = await self.exchange(table, epochs.declaration(head, self._lost_epoch))
-                continue
-            if self.copy is None:
+            change = None
+            if (copy := self.copy) is None:
                 await self._load(table, head)
                 is_loading = True
-            elif self._apply(self.copy, head, tail):
-                return
-            tail = await self.exchange(table)
+            elif self._apply(copy, head, tail):
+                is_loading = False
+                self._verify_former_copy(copy)
+                if not self._must_change_epoch(head):
+                    return
+                if head.epoch > self._lost_epoch:
+                    await table.resume(epochs.resumption(head, copy.machine))
+                # This names the same epoch, so it has no effect if `resume` had one.
+                change = epochs.declaration(head, self._lost_epoch)
+            tail = await self.exchange(table, change)
 
     async def expire_leases(self, table: LogTable) -> None:
         """Append entries until no lease is overdue, and no step of the clock is unrecorded."""
@@ -160,6 +167,9 @@ class LogReader:
         self.copy = None
         self._is_ahead = False
 
+    def _must_change_epoch(self, head: Head) -> bool:
+        return self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch)
+
     def _expire_in_copy(self, machine: StateMachine, due_ms: int) -> None:
         """Show the store as the next entry would leave it, without appending one."""
         self._is_ahead = True
@@ -187,15 +197,29 @@ class LogReader:
             if is_loading:
                 self.discard_copy()
                 raise self._incomplete()
-            log.error(
-                "the store at %s has lost writes that this process had seen, in a failover or a "
-                "restore; locks, jobs and watches continue from what remains",
-                self._name,
-            )
-            self.losses += 1
-            self._lost_epoch = max(self._lost_epoch, self.copy.epoch)
+            # The head tells nothing about the epochs before the previous one. But a process that
+            # was idle during two restarts has lost nothing, which the new copy will show.
+            if self.copy.epoch < head.previous_epoch and not tail.rows:
+                self._unverified = self._unverified or (self.copy.machine.store_id, self.copy.epoch)
+            else:
+                self._note_loss(self.copy.epoch)
             self.discard_copy()
         return head
+
+    def _verify_former_copy(self, copy: StoreCopy) -> None:
+        if self._unverified is not None:
+            (store_id, epoch), self._unverified = self._unverified, None
+            if store_id not in epochs.complete_ids(copy.machine):
+                self._note_loss(epoch)
+
+    def _note_loss(self, epoch: int) -> None:
+        log.error(
+            "the store at %s has lost writes that this process had seen, in a failover or a "
+            "restore; locks, jobs and watches continue from what remains",
+            self._name,
+        )
+        self.losses += 1
+        self._lost_epoch = max(self._lost_epoch, epoch)
 
     def _apply(self, copy: StoreCopy, head: Head, tail: Tail) -> bool:
         """Apply the rows that were read. Returns whether the copy has reached the head."""

@@ -88,7 +88,8 @@ CREATE OR REPLACE FUNCTION {schema}.quorate_instance() RETURNS text LANGUAGE sql
 $$;
 
 -- Identifies this database across restarts, but not across the promotion of a standby.
--- NULL if the server denies that information: then each restart counts as a failover.
+-- NULL if the server denies that information. A backup of the server's files has the same value,
+-- so clients replace it in the head row by the name of the server's present run.
 CREATE OR REPLACE FUNCTION {schema}.quorate_timeline() RETURNS text LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN (SELECT system_identifier FROM pg_control_system()) || '/'

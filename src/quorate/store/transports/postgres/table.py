@@ -52,8 +52,8 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
         now_ms: The store's time in the latest entry.
         appended_ms: The database's wall clock when that entry was appended.
         clock_ms: The database's wall clock now.
-        is_intact: False if the log has been moved by a failover or a restore, and is still in its
-            former epoch. Only an epoch change can then be appended.
+        is_intact: False if the server has started, or the log has been moved, since its epoch
+            began. Only an epoch change can then be appended.
         epoch: The current epoch. The first begins when the store is created. Epochs increase.
         previous_epoch: The epoch before it; 0 if there was none.
         epoch_slot: The slot of the latest epoch change; 0 if there was none.
@@ -184,10 +184,14 @@ class LogTable(Protocol):
 
         Raises:
             AppendFailed: If an error has prevented the append.
+            ReadOnlyServer: If the server is read-only, and so may lack acknowledged writes.
         """
 
     async def append(self, append: Append) -> int:
         """Append an entry without a flush. Returns its slot, or 0. Raises like `exchange`."""
+
+    async def resume(self, change: Append) -> None:
+        """Append an epoch change that begins no grace period, but only after a clean restart."""
 
     async def notify(self, channels: Collection[str], slot: int) -> None:
         """Notify channels of a slot, if the server is able to."""

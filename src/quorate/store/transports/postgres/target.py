@@ -12,6 +12,7 @@ from quorate.store.transports.native.dispatcher import Dispatcher
 from quorate.store.transports.postgres import require_extra
 from quorate.store.transports.postgres.url import PostgresUrl
 from quorate.store.transports.target import StoreAccess, StoreTarget
+lazy from quorate.store.transports.postgres.follower import LinkTerms
 
 
 class _UrlFile(msgspec.Struct, frozen=True):
@@ -70,10 +71,11 @@ class PostgresDatabase(StoreTarget):
         from quorate.store.transports.postgres.link import DatabaseConnector
 
         acquire = functools.partial(sharing.acquire, self.url)
-        return Dispatcher(DatabaseConnector(acquire, self._set_grace))
+        return Dispatcher(DatabaseConnector(acquire, self._note_terms))
 
-    def _set_grace(self, grace_s: float) -> None:
-        self.renewal_validity_s = grace_s
+    def _note_terms(self, terms: LinkTerms) -> None:
+        self.renewal_validity_s = terms.grace_s
+        self.complete_ids = terms.complete_ids
 
     async def clocks(self, timeout_s: float) -> list[float]:
         from quorate.store.transports.postgres import sharing

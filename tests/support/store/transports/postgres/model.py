@@ -43,6 +43,7 @@ class Tables:
         log: The entries up to the head, each with its `log_bytes`.
         unflushed: The entries after the head, each with the head that it would lead to.
         parts: The parts of snapshots.
+        is_restarted: Whether the head is not intact only because of a clean restart.
     """
 
     def __init__(self) -> None:
@@ -50,6 +51,7 @@ class Tables:
         self.log: dict[int, tuple[LogRow, int]] = {}
         self.unflushed: list[tuple[LogRow, Head]] = []
         self.parts: dict[tuple[SnapshotId, int], bytes] = {}
+        self.is_restarted = False
 
     def backup(self) -> Tables:
         """A copy, such as a standby has. The database notices that it has been moved."""
@@ -63,6 +65,15 @@ class Tables:
     def recover(self) -> None:
         """After a crash, lose any number of the latest entries that were not flushed."""
         del self.unflushed[random.randint(0, len(self.unflushed)) :]
+
+    def restart(self) -> None:
+        """Shut down cleanly, and start again."""
+        if self.head is not None and self.head.is_intact:
+            self.head, self.is_restarted = replace(self.head, is_intact=False), True
+
+    def resume(self, change: Append) -> None:
+        if (before := self.head) is not None and self.is_restarted and self.append(change):
+            self.head = replace(self.head, grace_until_ms=before.grace_until_ms)
 
     def clock_ms(self) -> int:
         return int(1000 * time.time())
@@ -87,7 +98,7 @@ class Tables:
         if append.new_epoch:
             head = replace(head, epoch=append.new_epoch, previous_epoch=head.epoch)
             head = replace(head, epoch_slot=head.slot, grace_until_ms=now_ms + head.grace_ms)
-            self.head = replace(head, is_intact=True)
+            self.head, self.is_restarted = replace(head, is_intact=True), False
             self.flush()
         return head.slot
 

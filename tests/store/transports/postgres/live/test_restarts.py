@@ -1,0 +1,199 @@
+"""Each start of a real server raises the tokens, and only a clean restart costs no grace period."""
+
+import asyncio
+import contextlib
+import shutil
+import signal
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from quorate import Client, Unavailable
+from quorate.admin.doctor.findings import FindingCode
+from quorate.admin.doctor.postgres import diagnose_database, survey_database
+from quorate.sql import Aborted, Outcome
+from quorate.sql.two_phase.commit import Commit
+from quorate.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.store.transports.postgres import connection
+from quorate.store.transports.postgres.url import PostgresUrl
+from support.prerequisites import program
+from support.servers.postgres import Postgres, role_url
+from support.servers.server import Database
+from support.sql.two_phase.accounts import Accounts, after
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def stack() -> Iterator[contextlib.ExitStack]:
+    with contextlib.ExitStack() as stack:
+        yield stack
+
+
+@pytest.fixture
+def server(stack: contextlib.ExitStack) -> Postgres:
+    return stack.enter_context(Postgres())
+
+
+def restart_cleanly(server: Postgres) -> None:
+    server.stop(signal.SIGINT)
+    server.start()
+
+
+def url_of(database: Database, grace_s: float = HANG_S) -> str:
+    return f"{role_url(database)}?failover_grace={grace_s}"
+
+
+def take_token(url: str) -> int:
+    """Take the lock as a new program does, which has seen nothing that could be lost."""
+    with Client(url, timeout=HANG_S) as client, client.lock("invoices") as lock:
+        return lock.token
+
+
+def is_in_grace(url: str) -> bool:
+    with Client(url, timeout=HANG_S / 2) as client:
+        try:
+            return not client.lock("free").acquire(timeout=1)
+        except Unavailable:  # at once, because the period outlasts both timeouts
+            return True
+
+
+def is_failover_reported(url: str) -> bool:
+    survey = asyncio.run(survey_database(PostgresUrl.parse(url)))
+    return FindingCode.RECENT_FAILOVER in {it.code for it in diagnose_database(survey)}
+
+
+@pytest.mark.parametrize("kind", ["base backup", "stopped server"])
+def test_no_token_is_repeated_after_a_copy_of_the_files_is_started(
+    server: Postgres, kind: str
+) -> None:
+    database = server.create_role_database()
+    url = url_of(database, 0.5)
+    take_token(url)
+    if kind == "base backup":
+        options = ["-d", database.url(), "--checkpoint=fast", "--no-sync"]
+        server.run([program("pg_basebackup"), "-D", "copy", *options])
+    else:
+        server.stop(signal.SIGINT)
+        server.run(["cp", "-a", "data", "copy"])
+        server.start()
+    lost = [take_token(url) for _ in range(3)]
+    server.kill()
+    shutil.rmtree(server.directory / "data")
+    (server.directory / "copy").rename(server.directory / "data")
+    server.start()
+    assert take_token(url) > max(lost)
+
+
+def test_only_a_crash_begins_a_grace_period_and_no_restart_ends_one(server: Postgres) -> None:
+    """The second store's role may not read the statistics, which tell a crash from a shutdown."""
+    database, blind = server.create_role_database(), server.create_role_database()
+    blind.sql("REVOKE SELECT ON pg_stat_archiver FROM PUBLIC")
+    url = url_of(database)
+    token = take_token(url)
+    take_token(url_of(blind))
+    for _ in range(2):
+        restart_cleanly(server)
+        assert not is_failover_reported(url)
+        assert token < (token := take_token(url))
+        assert not is_failover_reported(url)
+    assert is_in_grace(url_of(blind))
+
+    with Client(url, timeout=HANG_S) as client:
+        client.put("acknowledged", "just before the crash")
+    server.restart()
+    assert is_failover_reported(url)
+    with Client(url, timeout=HANG_S) as client:
+        assert client.get("acknowledged")
+    assert is_in_grace(url)
+    restart_cleanly(server)
+    assert is_in_grace(url)
+
+
+def test_a_head_of_an_earlier_release_is_marked_for_the_programs_of_all_releases(
+    server: Postgres,
+) -> None:
+    """Releases 0.1.0 and 0.2.0 leave the plain timeline in the head, and ask `quorate_is_intact`.
+
+    One store is used before the restart, and the other only after it.
+    """
+    used, unused = databases = server.create_role_database(), server.create_role_database()
+    unmark = "UPDATE quorate.quorate_head SET timeline = quorate.quorate_timeline(), txid = "
+    is_intact = (
+        "SELECT quorate.quorate_is_intact(xmin, txid, instance, timeline) FROM quorate.quorate_head"
+    )
+    for database in databases:
+        take_token(url_of(database))
+        database.sql(f"{unmark} txid_current()")
+    assert not is_in_grace(url_of(used))
+    restart_cleanly(server)
+    assert [database.sql(is_intact) for database in databases] == [[(False,)], [(True,)]]
+    assert is_in_grace(url_of(unused))
+
+
+def test_no_call_takes_another_round_trip(
+    postgres_server: Postgres, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A new process checks the server and the tables, and reads the head, the two parts of the
+    snapshot and the log. Its first call is the seventh round trip, and each later one adds one."""
+    url = role_url(postgres_server.create_role_database())
+    with Client(url, timeout=HANG_S) as client:
+        client.put("x", "1")
+    requests = []
+    execute = connection.PostgresConnection.execute
+
+    async def counting(self: Any, sql: Any) -> Any:
+        requests.append(sql)
+        return await execute(self, sql)
+
+    monkeypatch.setattr(connection.PostgresConnection, "execute", counting)
+    with Client(f"{url}?application_name=new", timeout=HANG_S) as client:
+        counts = [call() and len(requests) for call in [lambda: client.get("x")] * 2]
+        counts.append(client.put("x", "2") and len(requests))
+    assert counts == [7, 8, 9]
+
+
+@pytest.fixture
+def accounts(server: Postgres, mariadb: Database, stack: contextlib.ExitStack) -> Accounts:
+    """The store is in the same database as one of the accounts."""
+    database = server.create_role_database()
+    client = stack.enter_context(Client(url_of(database), timeout=HANG_S))
+    return Accounts(database, mariadb, client, stack)
+
+
+def test_recovery_and_garbage_collection_continue_across_clean_restarts(
+    server: Postgres, accounts: Accounts
+) -> None:
+    id = accounts.leave_behind("_wait_for_vote")
+    for _ in range(2):
+        restart_cleanly(server)
+        accounts.client.get("changes the epoch")
+    with accounts.coordinator(recover=True, recovery_delay=0.1) as survivor:
+        wait_until(lambda: not accounts.prepared())
+        assert survivor.outcome(id) is Outcome.ABORTED
+    services = accounts.coordinator()._services()
+    GarbageCollector(services.decisions, services.databases, retention_s=0).collect()
+    assert not accounts.client.range(prefix="quorate/decisions/")
+
+
+def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
+    server: Postgres, accounts: Accounts, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The server might be a backup that lacks the decision. Only the coordinator knows better."""
+
+    def crash() -> None:
+        server.restart()
+        accounts.client.get("changes the epoch")
+
+    # It is as if the server were still down when the coordinator tries to roll back.
+    monkeypatch.setattr(Commit, "_roll_back_elsewhere", lambda *_: None)
+    owner = accounts.coordinator()
+    with after("_prepare", crash), pytest.raises(Aborted), owner.transaction() as tx:
+        accounts.move(tx)
+    assert [(it.id, it.foreign) for it in accounts.coordinator().in_doubt()] == [(tx.id, True)]
+    with contextlib.suppress(Exception):  # the crash has broken the coordinator's connection
+        owner.in_doubt()
+    assert owner.resolve(tx.id) is Outcome.ABORTED
+    assert (accounts.prepared(), accounts.moved()) == ([], (0, 0))
