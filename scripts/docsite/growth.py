@@ -6,10 +6,6 @@ from docsite.results import Row, grouped, load_result
 
 HEADINGS = "job", "CPU time (ms)", "ratio", "asyncio", "trips", "MiB"
 KNOWN_CAUSES = {
-    **dict.fromkeys(
-        ["readers", "readers, and every tenth a writer", "a semaphore of n/2"],
-        "each contender reads all requests ahead of its own",
-    ),
     "put all on PBFT": "in a larger Merkle tree, changes share fewer of the nodes that are hashed",
 }
 """The jobs whose cost outgrows their input by design, on any machine."""

@@ -1,15 +1,22 @@
 """Readers share a lock, and nobody enters beyond the limit of a contender ahead."""
 
 import asyncio
+import contextlib
 import pickle
 from pathlib import Path
+from typing import Any
+from unittest import mock
 
 import pytest
 
 import quorate
-from quorate import AsyncLock, InvalidType, UsageError
+from quorate import AsyncClient, AsyncLock, InvalidType, UsageError
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.results import RangeResult
 from quorate.store.state import keyspace
 from support.recipes.objects import Site, on_site
+from support.recipes.simulated_stores import ETCD_API, simulated_store
+from support.simulator import World, simulate, start_service
 
 READER = 0
 """Stands for `shared=True` in a list of permits."""
@@ -145,3 +152,81 @@ def test_shared_must_be_a_bool_and_survives_pickling(tmp_path: Path) -> None:
         client.lock("catalog", shared="false")
     locks = client.lock("a", shared=True), client.lock("a"), client.semaphore("a", 2**40)
     assert [lock.shared for lock in pickle.loads(pickle.dumps(locks))] == [True, False, False]
+
+
+async def hold_for(lock: AsyncLock, seconds: float, after_s: float = 0) -> None:
+    await asyncio.sleep(after_s)
+    async with lock:
+        await asyncio.sleep(seconds)
+
+
+def reader_of(client: AsyncClient) -> AsyncLock:
+    return client.lock("catalog", shared=True, ttl=600)
+
+
+CROWDS = {
+    "readers": lambda one, _, n: [hold_for(reader_of(one), 0.1) for _ in range(n)],
+    "one object": lambda one, _, n: [hold_for(it, 0.1) for it in [reader_of(one)] * n],
+    "behind a writer": lambda one, _, n: [
+        hold_for(reader_of(one) if i else one.lock("catalog"), 0.1) for i in range(n)
+    ],
+    "every tenth a writer": lambda one, _, n: [
+        hold_for(one.lock("catalog", shared=i % 10 > 0, ttl=600), 0) for i in range(n)
+    ],
+    "half as many permits": lambda one, _, n: [
+        hold_for(one.semaphore("catalog", n // 2, ttl=600), 0.1) for _ in range(n)
+    ],
+    "a client each": lambda _, many, n: [
+        hold_for(reader_of(many()), n / 50, after_s=i / 50) for i in range(n)
+    ],
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("crowd", CROWDS)
+@simulate(seeds=1)
+async def test_a_contender_reads_as_many_keys_in_any_crowd(world: World, crowd: str) -> None:
+    """In a crowd of three or five times the size, each may read 1.3 times as many keys."""
+
+    async def counted(*arguments: Any) -> RangeResult:
+        page = await read_queue(*arguments)
+        keys[-1] += len(page.items)
+        return page
+
+    def new_client() -> AsyncClient:
+        stack.push_async_callback((client := AsyncClient(endpoints)).close)
+        return client
+
+    endpoints, read_queue, keys = start_service(world, ["n1"]), ClientCore.read_queue, []
+    async with contextlib.AsyncExitStack() as stack:
+        stack.enter_context(mock.patch.object(ClientCore, "read_queue", counted))
+        # Across clients, the second page of 72 keys must be full in both crowds.
+        for size in (150, 450) if crowd == "a client each" else (40, 200):
+            keys.append(0)
+            await asyncio.gather(*CROWDS[crowd](new_client(), new_client, size))
+            keys[-1] /= size
+    assert keys[1] <= 1.3 * keys[0]
+
+
+@pytest.mark.parametrize("store", ["one replica", "pbft", ETCD_API])
+@simulate(seeds=1)
+async def test_a_crowd_obeys_a_writer_far_ahead_but_not_one_that_has_gone(
+    world: World, store: str
+) -> None:
+    """Twelve readers are more than a first page. The writer is known to the first client's readers,
+    of which one stays while the others leave, so that the client keeps its outdated knowledge."""
+    with simulated_store(world, store) as running:
+        async with AsyncClient(running.where) as one, AsyncClient(running.where) as other:
+            first = asyncio.create_task(hold_for(reader_of(one), 1000))
+            writer = asyncio.create_task(hold_for(other.lock("catalog"), 0, after_s=1))
+            crowd = [asyncio.create_task(hold_for(reader_of(one), 1000, 2)) for _ in range(12)]
+            await asyncio.sleep(4)
+            for client in one, other:
+                assert not await reader_of(client).acquire(blocking=False)
+            writer.cancel()
+            await asyncio.sleep(2)
+            for client in one, other:
+                assert await asyncio.create_task(reader_of(client).acquire(blocking=False))
+            assert [it.holds for it in await one.locks()] == [True] * 15
+            for task in first, *crowd:
+                task.cancel()
