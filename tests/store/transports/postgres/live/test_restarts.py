@@ -5,11 +5,13 @@ import contextlib
 import shutil
 import signal
 from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from quorate import Client, Unavailable
+from quorate import AsyncClient, Client, Unavailable, command
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.sql import Aborted, Outcome
@@ -18,6 +20,7 @@ from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.store.transports.postgres import connection
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.prerequisites import program
+from support.recipes.object_faults import store_snapshot
 from support.servers.postgres import Postgres, role_url
 from support.servers.server import Database
 from support.sql.two_phase.accounts import Accounts, after
@@ -197,3 +200,35 @@ def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
         owner.in_doubt()
     assert owner.resolve(tx.id) is Outcome.ABORTED
     assert (accounts.prepared(), accounts.moved()) == ([], (0, 0))
+
+
+@dataclass
+class Visits:
+    count: int = 0
+
+    @command
+    def add(self) -> None:
+        self.count += 1
+
+
+def test_an_object_from_a_local_directory_reports_no_loss_after_a_clean_restart(
+    server: Postgres, tmp_path: Path
+) -> None:
+    """The directory is behind a snapshot, so it cannot compare its entries with the store's. Each
+    program is new, so only the store can tell that its former id has kept all writes."""
+    url = url_of(server.create_role_database())
+
+    async def visit(count: int, directory: Path | None) -> None:
+        async with (
+            AsyncClient(f"{url}&application_name=run{count}", timeout=HANG_S) as client,
+            client.replicated("visits", Visits, offline_directory=directory) as visits,
+        ):
+            await visits.call(Visits.add)
+            assert await visits.read(lambda it: it.count) == count
+            if directory is None:
+                await store_snapshot(visits)
+
+    asyncio.run(visit(1, tmp_path))
+    asyncio.run(visit(2, None))
+    restart_cleanly(server)
+    asyncio.run(visit(3, tmp_path))
