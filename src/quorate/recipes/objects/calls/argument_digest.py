@@ -176,12 +176,13 @@ def _parts(record: Any, form: _Form) -> Iterator[tuple[str, object, object, _For
 @functools.lru_cache(maxsize=1024)
 def _declared(cls: type) -> list[tuple[str, object, bool, bool]]:
     """Return each field's name and default, and whether a factory or else a hook may fill it."""
-    fields = []
+    fields, converted = [], [it.name for it in getattr(cls, "__attrs_attrs__", ()) if it.converter]
     for field in declarations(cls):
         make = field.make_default if has_constant_default(field) else None
         default = _ABSENT if make is None else make({})
         is_empty = default is None or (type(default) is str and not default)
         # A validator of pydantic may fill a field that the model was not given.
         is_made = makes_value(field) or (is_empty and is_pydantic_model(cls))
-        fields.append((field.name, default, is_made, is_empty and has_init_hook(cls)))
+        has_hook = has_init_hook(cls) or field.name in converted
+        fields.append((field.name, default, is_made, is_empty and has_hook))
     return fields
