@@ -22,8 +22,13 @@ from uuid import UUID, uuid4
 import pytest
 
 import quorate
+from quorate.admin.objects.field_removal import delete_fields
+from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.calls.variation import varies
+from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.offline import tentative
+from quorate.recipes.objects.schema.definition import definition_of
+from quorate.recipes.objects.single_transaction import commit_once
 from support.recipes.documents import Script
 from support.recipes.object_faults import without_watch
 from support.recipes.objects import copy_of, on_site
@@ -59,6 +64,13 @@ def read_clock_in_another_thread():
     thread.join()
 
 
+class Connection:
+    """Reads the clock when it is collected, which may happen in the middle of any function."""
+
+    def __del__(self):
+        time.time()
+
+
 @pytest.mark.parametrize(
     "compute",
     [
@@ -87,6 +99,7 @@ def test_a_function_varies_if_it_reads_the_clock_or_is_random(compute):
         usual_settings,
         log_progress,
         read_clock_in_another_thread,
+        lambda: Connection() is None,
         lambda: datetime.fromtimestamp(0, UTC).time(),
         lambda: date(2027, 1, 1).strftime("%Y"),
         lambda: time.strftime("%Y", time.gmtime(0)),
@@ -268,6 +281,19 @@ async def test_a_stream_stores_the_id_of_a_record_that_arrives_later(site):
             change = await asyncio.wait_for(anext(changes), 0.0002)
             break
     assert change.state.value == await other.read(value_of) != []
+
+
+@on_site
+async def test_a_stream_stores_a_default_again_after_an_operator_has_deleted_its_field(site):
+    old, new = VARYING["a random default"]
+    shop, other = await two_readers(site, old, new)
+    changes = other.changes()
+    await shop.read(value_of)
+    await anext(changes)
+    unknown = Runner("bank", definition_of(old)).resolve(copy_of(shop).document).unknown_fields
+    await commit_once(site.log, Document(), lambda workspace: delete_fields(workspace, unknown))
+    change = await anext(changes)
+    assert change.state.value == await (await site.open(new)).read(value_of)
 
 
 @on_site

@@ -109,6 +109,25 @@ def test_the_default_quota_is_assumed_if_a_proxy_hides_the_metrics(etcd, monkeyp
     assert asyncio.run(quota_of(etcd.url)) == round(space.DEFAULT_QUOTA_BYTES, -3)
 
 
+def test_a_program_that_has_added_a_key_learns_the_usage_before_it_exits(etcd, monkeypatch):
+    """The status takes half a second, and so arrives after the program's only call has returned."""
+    real_measure, measured = space.SpaceMeter._measure, []
+
+    async def measure_slowly(meter, deadline):
+        await asyncio.sleep(0.5)
+        measured.append(await real_measure(meter, deadline))
+
+    async def program():
+        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+            till = client.replicated("till", Till)
+            await sell(till, "key")
+
+    monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
+    monkeypatch.setattr(space.SpaceMeter, "_measure", measure_slowly)
+    asyncio.run(program())
+    assert measured
+
+
 def test_one_process_sweeps_at_a_time(etcd, monkeypatch):
     async def acquire_twice():
         async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
