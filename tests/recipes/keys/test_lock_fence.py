@@ -13,14 +13,17 @@ import pytest
 
 import quorate
 from quorate import AsyncClient, AsyncLock, Key, LockLost, OutcomeUnknown, UsageError
+from quorate.client import deletions
 from quorate.client.async_client import core_of
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lock_fence import active_fences
+from quorate.recipes.locks.lock_queue import evict_holders
 from quorate.recipes.objects.commit.committer import BATCH_FENCES_MAX
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.sql import Coordinator, FileDirectory
 from quorate.store.api import messages
 from quorate.store.api.errors import WrongStore
+from quorate.store.state import transaction
 from quorate.testing import singleton_run, stop_run
 from support.interrupts import interrupt_everywhere
 from support.recipes.bank import Bank, Counter
@@ -450,3 +453,66 @@ def test_a_block_does_not_affect_a_two_phase_commit(
                 transaction.enlist(files).write("second", b"")
             client.put("a", "2")
     assert (tmp_path / "files" / "second").exists()
+
+
+@pytest.fixture
+def small_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a command touch 10 keys instead of 10,000."""
+    for module in transaction, deletions:
+        monkeypatch.setattr(module, "KEYS_MAX", 10)
+
+
+async def fill(client: AsyncClient, count: int) -> None:
+    for number in range(count):
+        await client.put(f"old/{number:02}", "")
+
+
+@pytest.mark.usefixtures("small_limit")
+@on_site
+async def test_the_largest_deletion_works_inside_two_fences(site: Site) -> None:
+    """Without a limit, 11 keys are too many, as they are outside a fence, and 10 are not."""
+    client = site.client
+    await fill(client, 23)
+    with (await held_lock(site)).fenced(), (await held_lock(site, "other")).fenced():
+        assert [await client.delete_range(prefix="old/", limit=10) for _ in range(4)] == [
+            10,
+            10,
+            3,
+            0,
+        ]
+        await fill(client, 11)
+        for prefix, limit in ("old/", None), ("old/", 11), ("", None):
+            with pytest.raises(quorate.InvalidArgument):
+                await client.delete_range(prefix=prefix, limit=limit)
+        await client.delete("old/00")
+        assert await client.delete_range(prefix="") == 10
+
+
+@pytest.mark.usefixtures("small_limit")
+@on_site
+async def test_a_lock_that_is_lost_between_the_halves_of_a_deletion_stops_it(site: Site) -> None:
+    """LockLost would say that the deletion had no effect."""
+
+    async def break_after_first_half(*arguments: Any) -> Any:
+        result = await write(*arguments)
+        await evict_holders(core_of(site.client), "held", None)
+        return result
+
+    await fill(site.client, 10)
+    write = deletions._write
+    site.patch(deletions, "_write", break_after_first_half)
+    with (await held_lock(site)).fenced(), pytest.raises(OutcomeUnknown):
+        await site.client.delete_range(prefix="old/")
+    assert await site.client.count(prefix="old/") == 5
+
+
+@pytest.mark.usefixtures("small_limit")
+@on_site
+async def test_the_largest_transaction_without_conditions_works_inside_a_fence(site: Site) -> None:
+    puts = [Key(f"new/{number}").put("") for number in range(9)]
+    with pytest.raises(quorate.InvalidArgument):
+        await site.client.txn(then=[*puts, Key("one more").put("")])
+    outside = await site.client.txn(then=puts)
+    with (await held_lock(site)).fenced():
+        inside = await site.client.txn(then=puts)
+    assert (inside.succeeded, len(inside.results)) == (outside.succeeded, len(outside.results))
