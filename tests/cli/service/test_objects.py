@@ -57,7 +57,7 @@ def test_show_and_doctor_report_the_size_of_the_idempotency_keys(quorate: Quorat
         for letter in "abcd":
             bank.call_idempotent(letter * 250, Bank.deposit, "a", 1)
         size = json.loads(quorate("objects", "show", "bank", "--json")[1])["idempotency_bytes"]
-        assert 1000 < size < 1200
+        assert 1000 < size < 1300  # each key has 250 characters, and about 60 for its record
         assert f"{size:,}" in quorate("objects", "show", "bank")[1]
         for factor, is_reported in ((11, False), (9, True)):
             client.set_limits(quota_bytes=factor * size)
