@@ -7,6 +7,12 @@ import pytest
 from quorate import Key, UsageError, nested_txn
 from support.recipes.objects import on_site
 
+
+async def put_twice(client):
+    await client.put("key", "1")
+    await client.put("key", "2")
+
+
 READS = {
     "get": lambda client: client.get("key"),
     "range": lambda client: client.range(prefix="k"),
@@ -19,6 +25,7 @@ WRITES = {
     "compare_and_set": lambda client: client.compare_and_set("key", "0", "1"),
     "update": lambda client: client.update("key", lambda n: n + 1, 0),
     "txn": lambda client: client.txn(then=[nested_txn(then=[Key("key").put("1")])]),
+    "twice": put_twice,
     "delete": lambda client: client.delete("key"),
     "pop": lambda client: client.pop("key"),
 }

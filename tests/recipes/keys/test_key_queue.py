@@ -7,6 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from quorate import Client, ServiceError
+from quorate.recipes.keys.core import ClientCore
+from support.client.helpers import spy
 from support.recipes.objects import on_site
 from support.waiting import HANG_S
 
@@ -62,6 +64,17 @@ async def test_a_burst_that_outlasts_the_timeout_stays_in_proportion(site):
 
 
 @on_site
+async def test_callers_in_a_queue_that_moves_send_no_requests(site):
+    """Each of 100 updates reads once per attempt, although most wait for several timeouts."""
+    attempts = []
+    await site.client.put("warm", "up")
+    count = counters(site.new_client(timeout=0.1), attempts)[0]
+    with spy(ClientCore, "get") as reads:
+        await asyncio.gather(*map(count, range(100)))
+    assert reads.call_count == len(attempts)
+
+
+@on_site
 async def test_functions_that_are_slower_than_the_timeout_stay_in_proportion(site):
     """Each call takes 1.5 timeouts, so two of them overlap. Retrying at once takes 820 attempts."""
     attempts = []
@@ -92,10 +105,19 @@ async def test_a_function_that_hangs_holds_the_others_back_for_a_timeout_or_two(
 
 @on_site
 async def test_an_outage_fails_the_whole_queue_within_two_timeouts(site):
-    """If each of the 50 callers waited for its turn to fail, the last would take 50 timeouts."""
+    """If each of the 50 callers waited for its turn to fail, the last would take 50 timeouts.
+
+    Earlier updates have shorter timeouts, and their failures must not count as progress.
+    """
     attempts = []
     client = site.new_client(timeout=2)
-    for count in counters(client, attempts)[:2]:
+
+    def update(number):
+        return client.update(
+            "hits", lambda n: attempts.append(n) or n + 1, 0, timeout=1 + number / 60
+        )
+
+    for count in update, counters(client, attempts)[1]:
         attempts.clear()
         calls = asyncio.gather(*map(count, range(60)), return_exceptions=True)
         while len(set(attempts)) < 10:

@@ -279,7 +279,7 @@ def test_a_container_is_deployed_if_its_first_process_is_the_program(
 
 
 SHOP_TESTS = """
-import os, subprocess, sys, pytest, quorate
+import os, subprocess, sys, tempfile, pytest, quorate
 
 client = quorate.Client(timeout=60)
 client.put("stock", "at import")
@@ -289,9 +289,9 @@ def test_sold_out(monkeypatch):
     subprocess.run([sys.executable, "-m", "quorate", "put", "stock", "0"], check=True)
     assert quorate.Client(timeout=60).get("stock").value == b"0"
 
-@pytest.mark.parametrize("attempt", [1, 2])
+@pytest.mark.parametrize("attempt", [1, 2, "elsewhere"])
 def test_the_first_visit_with_a_name_that_pytest_cuts(attempt, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
+    monkeypatch.chdir(tempfile.mkdtemp() if attempt == "elsewhere" else tmp_path)
     os.mkdir("below")
     for directory, visits in (".", 1), ("below", 2):
         os.chdir(directory)
