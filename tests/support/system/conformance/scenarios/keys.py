@@ -145,12 +145,10 @@ async def read_modify_write_keeps_the_lease_of_a_key(stage: Stage) -> None:
 
     @client.atomic
     async def change(t: AsyncTransaction) -> None:
-        for key in modified, created:
-            t.put(key, await t.get(key, 0) + 1)
-        t.put(overwritten, 1)
-        value = await t.get(recreated, 0)
+        t.put(overwritten, await t.get(overwritten, 0) + 1)
         t.delete(recreated)
-        t.put(recreated, value + 1)
+        for key in modified, created, recreated:
+            await t.update(key, lambda n: n + 1, 0)
 
     await change()
     await client.compare_and_set(compared, "0", "1")
