@@ -1,5 +1,6 @@
 """The example of a render farm, and its tutorial."""
 
+import contextlib
 import cProfile
 import importlib
 import json
@@ -11,17 +12,19 @@ import signal
 import sys
 from collections import Counter
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 from urllib.error import HTTPError
 
 import pytest
 
-from quorate import AsyncClient
+from quorate import AsyncClient, Client, LocalCluster
 from support.frameworks.processes import Project, request
 from support.meta.source import ROOT
 from support.servers.ports import free_port
+from support.servers.process import Process
 from support.simulator import World, simulate, start_service
-from support.waiting import wait_until
+from support.waiting import HANG_S, wait_until
 
 FARM = ROOT / "examples/render_farm"
 FINISH = "board.call(Board.finish, lane, image)"
@@ -119,6 +122,60 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
         len(tasks()),
         False,
     )
+
+
+@pytest.mark.slow
+@pytest.mark.external("postgres")
+@pytest.mark.parametrize("kind", ["folder", "postgres", "cluster"])
+def test_each_frame_is_rendered_once_beside_a_broken_agent_and_a_frozen_one(
+    kind: str, tmp_path: Path, farm: Any, request: pytest.FixtureRequest
+) -> None:
+    """One of three agents fails on every frame, and one is frozen while it renders, until the end.
+
+    There are two frames in each of the 16 lanes, so each of the 8 shards has work. Rendering lasts
+    for as long as the file `gate` exists, so the frozen agent has claimed frames.
+    """
+    shutil.copytree(FARM, tmp_path, dirs_exist_ok=True)
+    source = (tmp_path / "agent.py").read_text()
+    wait = "while os.path.exists('gate'): time.sleep(0.05)"
+    for name, render in ("agent", wait), ("broken", "raise OSError('no space left on device')"):
+        (tmp_path / f"{name}.py").write_text(source.replace("time.sleep(0.5)", render))
+    (tmp_path / "gate").touch()
+
+    with contextlib.ExitStack() as stack:
+        store = str(tmp_path / "store")
+        if kind == "postgres":
+            store = request.getfixturevalue("postgres").url()
+        elif kind == "cluster":
+            store = stack.enter_context(LocalCluster(store, port=0)).connection_string
+        client = stack.enter_context(Client(store, timeout=HANG_S))
+        client.jobs.list()  # so that no agent becomes the parent of a folder's server
+        board = client.replicated("board", farm.Board)
+        options = {"cwd": tmp_path, "env": os.environ | {"QUORATE": store}}
+        agents = [
+            stack.enter_context(Process([sys.executable, file], tmp_path / f"{at}.log", **options))
+            for at, file in enumerate(["broken.py", "agent.py", "agent.py"])
+        ]
+        broken, frozen, healthy = agents
+
+        def tasks() -> list[Any]:
+            return board.read(lambda it: list(it.tasks.values()))
+
+        def owners() -> set[int]:
+            return {it.holder.pid for job in client.jobs.list() for it in job.shards if it.holder}
+
+        wait_until(lambda: len(owners()) == 3)
+        names = (f"user{number}" for number in range(500))
+        users = {farm.Board().submit(name, ""): name for name in names}.values()
+        ids = [board.call(farm.Board.submit, user, f"{user}-{n}") for user in users for n in (0, 1)]
+        wait_until(lambda: any(task.agent.endswith(f":{frozen.pid}") for task in tasks()))
+        frozen.pause()
+        (tmp_path / "gate").unlink()
+        wait_until(lambda: all(task.image for task in tasks()))
+        assert [task.image for task in tasks()] == [f"{task.scene}.png" for task in tasks()]
+        assert board.read(lambda it: sum(it.finished.values())) == len(ids) == 32
+        assert {task.agent.rpartition(":")[2] for task in tasks()} == {str(healthy.pid)}
+        assert "no space left" in broken.output
 
 
 @pytest.mark.slow
