@@ -133,3 +133,14 @@ async def test_a_release_with_one_healthy_worker_stays_active(world: World) -> N
     fleet.start("broken", "healthy", shards=3)
     await asyncio.sleep(30)
     assert ([call.host for call in fleet.running], starts_on(fleet, "old")) == (3 * ["healthy"], 2)
+
+
+@simulate(seeds=1)
+async def test_a_healthy_worker_does_not_wait_out_the_backoff_of_a_broken_one(world: World) -> None:
+    """After 70 s, the only shard has failed seven times, and its next start is due at 123 s."""
+    fleet = fleet_with(world, {"a"})
+    fleet.start("a", shards=1, ttl=30)
+    await asyncio.sleep(70)
+    fleet.start("b", shards=1, ttl=30)
+    await asyncio.sleep(3)
+    assert [call.host for call in fleet.running] == ["b"]

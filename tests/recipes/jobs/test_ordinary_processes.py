@@ -7,6 +7,7 @@ import pytest
 
 from quorate import AsyncClient, Client, InvalidType
 from support.client.programs import Program
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -126,3 +127,27 @@ def test_a_lock_can_be_pickled_unless_it_is_held(tmp_path: Path) -> None:
                 pass
     lock = AsyncClient(tmp_path).lock("invoices")
     assert repr(pickle.loads(pickle.dumps(lock))) == repr(lock)
+
+
+def test_a_thread_that_has_finished_a_migration_is_not_repeated_after_a_pause(folder: Path) -> None:
+    """Neither its thread nor its fence keeps the run in use. The second job has passed its run on,
+    and its restart shows that the worker has seen the pause and its end."""
+    migrations, kept = [], []
+    with Client(folder, timeout=HANG_S) as client:
+
+        @client.singleton("migrate", ttl=HANG_S)
+        def migrate(run):
+            with run.fenced():
+                migrations.append(client.put("schema", "2"))
+
+        client.singleton("sweep", ttl=HANG_S)(lambda run: kept.append(run))
+        client.start()
+        wait_until(lambda: sum(job.last_run is not None for job in client.jobs.list()) == 2)
+        for name in "migrate", "sweep":
+            client.jobs.pause(name)
+        wait_until(lambda: not client.lock("sweep").locked())
+        assert client.lock("migrate").locked()
+        for name in "migrate", "sweep":
+            client.jobs.resume(name)
+        wait_until(lambda: len(kept) == 2)
+    assert (len(migrations), kept[0].should_stop) == (1, True)

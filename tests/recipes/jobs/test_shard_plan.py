@@ -55,11 +55,11 @@ def test_a_worker_that_is_still_taking_shards_is_not_late() -> None:
 def test_failing_shards_try_each_worker_in_turn_and_move_no_other_shard() -> None:
     """Shards 0 and 1 of the worker "a" begin with different workers, and come home last."""
     others = [ShardNote(worker) for worker in "bbcc"]
-    plans = []
-    for moves, holder in enumerate("abca", 1):
-        leaving = ShardNote(holder, home="a", moves=moves, is_leaving=True)
-        plans.append("".join(planned([leaving, leaving, *others], set("abc"))))
-    assert plans == ["bcbbcc", "cbbbcc", "aabbcc", "bcbbcc"]
+    plans = ["aabbcc"]
+    for moves in range(1, 5):
+        leaving = [ShardNote(it, home="a", moves=moves, is_leaving=True) for it in plans[-1][:2]]
+        plans.append("".join(planned([*leaving, *others], set("abc"))))
+    assert plans[1:] == ["bcbbcc", "cbbbcc", "aabbcc", "bcbbcc"]
 
 
 def test_a_shard_that_has_left_its_home_stays_until_that_worker_is_gone() -> None:

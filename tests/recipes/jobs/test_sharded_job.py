@@ -123,8 +123,8 @@ async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing
 @pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_shard_that_fails_everywhere_backs_off_and_is_reported(world: World) -> None:
-    """Shard 1 fails at once, so it starts after 0, 1, 3 and 7 s, and next after 15 s. It
-    changes its worker after each failure but the first."""
+    """Shard 1 fails at once, and changes its worker after each failure but the first. Each worker
+    has its own backoff, so the shard starts after 0, 1, 2 and 6 s, and next after 8 s."""
     failing, failures = {1}, []
 
     async def work(run: ShardRun) -> None:
@@ -138,7 +138,7 @@ async def test_a_shard_that_fails_everywhere_backs_off_and_is_reported(world: Wo
     fleet.work = work
     fleet.start("a", "b", shards=5, on_failure=lambda run, error: failures.append(run.shard))
     await eventually(lambda: tokens)
-    await asyncio.sleep(10)
+    await asyncio.sleep(7)
     host, *hosts = [call.host for call in fleet.calls if call.run.shard == 1]
     assert [each == host for each in hosts] == [True, False, True]
     assert (tokens, failures) == (sorted(set(tokens)), [1, 1, 1, 1])

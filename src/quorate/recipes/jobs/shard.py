@@ -5,7 +5,7 @@ import contextlib
 import logging
 import random
 import time
-from collections import Counter
+from dataclasses import dataclass
 
 from msgspec.structs import replace
 
@@ -34,6 +34,19 @@ AWAY_S = 300.0, 86_400.0
 """The first and the longest time for which a shard stays away from a worker in which it failed."""
 
 
+@dataclass
+class Setbacks:
+    """How one shard has fared in one worker since it last worked there.
+
+    Attributes:
+        failures: How often the function has failed in this worker.
+        departures: How often that has made the shard leave its home in this worker.
+    """
+
+    failures: int = 0
+    departures: int = 0
+
+
 class Shard:
     """Queues for the lock of a shard, and calls the job's function for as long as it may.
 
@@ -45,7 +58,7 @@ class Shard:
         number: The number of the shard.
         queues: The queues of all shards.
         admission: The worker's share of the job's lock.
-        departures: How often each shard has left this worker since it last worked here.
+        setbacks: How the shard has fared in this worker so far. This object updates them.
 
     Attributes:
         layout: The layout in which the function is running or has returned; otherwise None.
@@ -59,7 +72,7 @@ class Shard:
         number: int,
         queues: ShardQueues,
         admission: Contender,
-        departures: Counter[int],
+        setbacks: Setbacks,
     ) -> None:
         spec = worker.spec
         self.layout: Layout | None = None
@@ -70,7 +83,7 @@ class Shard:
         self._shards = spec.definition.shards
         self._queues = queues
         self._admission = admission
-        self._departures = departures
+        self._setbacks = setbacks
         name = lock_name(spec.name, number, self._shards)
         self._lock = LockSpec(spec.lock.core, name, spec.lock.ttl_s)
         self._subject = f"job {spec.name!r}: shard {number} of {self._shards}"
@@ -92,6 +105,9 @@ class Shard:
 
     async def run(self, note: ShardNote) -> None:
         """Work until the shard is given up or lost. Raises ACCESS_ERRORS."""
+        if note.failures:  # a healthy worker need not wait out the backoff of a broken one
+            delay_s = self._worker.spec.definition.retry_delay_s(self._setbacks.failures + 1)
+            note = replace(note, starts_at=min(note.starts_at, time.time() + delay_s))
         try:
             await self._hold_repeatedly(note)
         except ACCESS_ERRORS:
@@ -212,6 +228,7 @@ class Shard:
             return await self._stay(hold, run, note)
         log.error("%s failed and will be restarted", self._subject, exc_info=error)
         self.has_worked = False
+        self._setbacks.failures += 1
         worker.record(hold, run, RunOutcome.FAILED, describe(error))
         failures = 1 if clock.now() > since + BACKOFF_MAX_S else note.failures + 1
         starts_at = time.time() + worker.spec.definition.retry_delay_s(failures)
@@ -224,8 +241,8 @@ class Shard:
     def _passed_on(self, note: ShardNote) -> ShardNote:
         """Return a note that asks the next worker to take the shard."""
         if note.home not in self._worker.versions.peers():
-            away_s = Backoff(*AWAY_S, jitter=None).delay_s(self._departures[self._number])
-            self._departures[self._number] += 1
+            away_s = Backoff(*AWAY_S, jitter=None).delay_s(self._setbacks.departures)
+            self._setbacks.departures += 1
             note = replace(note, home=note.worker, moves=0, away_s=away_s)
         return replace(note, moves=note.moves + 1, is_leaving=True)
 
@@ -258,7 +275,7 @@ class Shard:
 
     def _note_success(self) -> None:
         self.has_worked = True
-        self._departures.pop(self._number, None)
+        self._setbacks.failures = self._setbacks.departures = 0
         self._worker.health.forget_shard(self._number)
 
     async def _return_home(self, note: ShardNote) -> None:

@@ -32,7 +32,9 @@ def planned(holders: Sequence[ShardNote], workers: Collection[str]) -> list[str]
             # Each shard begins with another worker, so that those of a broken worker spread.
             others = [worker for worker in ordered if worker != home]
             start = shard % max(len(others), 1)
-            plan[shard] = [home, *others[start:], *others[:start]][note.moves % len(ordered)]
+            ring = [home, *others[start:], *others[:start]]
+            skip = ring[note.moves % len(ring)] == note.worker  # as when a worker has just come
+            plan[shard] = ring[(note.moves + skip) % len(ring)]
         elif home != note.worker:
             plan[shard] = note.worker
     return plan

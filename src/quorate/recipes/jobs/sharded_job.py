@@ -13,7 +13,7 @@ All workers also share the lock with the job's name (`shard_admission`).
 
 import asyncio
 import math
-from collections import Counter
+from collections import defaultdict
 
 from msgspec.structs import replace
 
@@ -21,7 +21,7 @@ from quorate._util import clock
 from quorate._util.tasks import first_of, wait_for_event
 from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.registration import STEP_IN_S, Registration
-from quorate.recipes.jobs.shard import Shard
+from quorate.recipes.jobs.shard import Setbacks, Shard
 from quorate.recipes.jobs.shard_admission import Admission
 from quorate.recipes.jobs.shard_locks import ShardNote, ShardQueues
 from quorate.recipes.jobs.shard_plan import NOBODY, StandIns, fails_everywhere, homes, planned
@@ -54,7 +54,7 @@ class ShardedJob:
         self._must_plan = asyncio.Event()
         self._is_alone = False  # whether no lock of another layout was in use at the last look
         self._wanting_since = math.inf
-        self._departures = Counter[int]()
+        self._setbacks = defaultdict[int, Setbacks](Setbacks)
         worker.health.has_lost_work = self._has_lost_work
 
     async def run_once(self) -> None:
@@ -88,9 +88,9 @@ class ShardedJob:
         if any(shard.has_worked for shard, _ in self._shards.values()):
             return False
         numbers = range(self._worker.spec.definition.shards)
-        claims = (claim for number in numbers for claim in self._queues.claims(number))
+        notes = (claim.note for number in numbers for claim in self._queues.claims(number))
         return self._worker.is_standing_down() or any(
-            claim.note.home == self._me != claim.note.worker for claim in claims
+            note.home == self._me and (note.worker != self._me or note.failures) for note in notes
         )
 
     def _note_admission(self) -> None:
@@ -193,7 +193,7 @@ class ShardedJob:
     def _start(self, number: int, note: ShardNote | None = None) -> None:
         if number not in self._shards:
             admission = self._admission.contender
-            shard = Shard(self._worker, number, self._queues, admission, self._departures)
+            shard = Shard(self._worker, number, self._queues, admission, self._setbacks[number])
             task = asyncio.create_task(shard.run(note or ShardNote(self._me)))
             task.add_done_callback(lambda _: self._must_plan.set())
             self._shards[number] = shard, task
