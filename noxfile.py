@@ -231,6 +231,10 @@ NIGHTLY = {
         "sharded jobs, or a fence. ARGS: the first seed, and the end",
         campaign("seeded_shards [0 500]"),
     ),
+    "promises": Part(
+        "jobs, shards or locks. ARGS: the first seed, and the end",
+        campaign("seeded_promises [0 2000]"),
+    ),
     "live": Part(
         "how replicas or workers recover. ARGS: seconds",
         campaign("live_faults [1800] SEED"),

@@ -6,7 +6,7 @@ when the guard has been deleted from the source.
 
 import pytest
 
-from campaigns import guards, job_guards, lock_guards, pbft_guards, shard_guards
+from campaigns import guards, job_guards, lock_guards, pbft_guards, promise_guards, shard_guards
 from campaigns.guard_search import Guard, search
 from campaigns.postgres import guards as postgres_guards
 from campaigns.two_phase import guards as commit_guards
@@ -22,6 +22,7 @@ STORE |= {f"PostgreSQL: {name}": guard for name, guard in postgres_guards.GUARDS
 STORE |= {f"locks: {name}": guard for name, guard in lock_guards.GUARDS.items()}
 JOBS = {f"jobs: {name}": guard for name, guard in job_guards.GUARDS.items()}
 JOBS |= {f"shards: {name}": guard for name, guard in shard_guards.GUARDS.items()}
+JOBS |= {f"promises: {name}": guard for name, guard in promise_guards.GUARDS.items()}
 EXPENSIVE = (
     "a new segment of the log takes over what was forced while it was written",
     "a replica that cannot use what it is told waits before it asks again",
@@ -40,7 +41,7 @@ def run_with_guard(guard: Guard, seed: int) -> None:
 
 def test_each_patch_names_something_that_exists() -> None:
     """Some are applied only by `make nightly`, which would notice a renamed function late."""
-    tables = guards, pbft_guards, job_guards, lock_guards, shard_guards
+    tables = guards, pbft_guards, job_guards, lock_guards, promise_guards, shard_guards
     for table in (*tables, commit_guards, postgres_guards):
         for guard in table.GUARDS.values():
             patched(guard.patch)

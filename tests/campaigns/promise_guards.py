@@ -1,0 +1,120 @@
+"""Guards of the four promises of jobs and locks. Without any of them, some seed breaks a promise.
+
+See `guard_search` for how to run this module.
+"""
+
+import asyncio
+from typing import Any
+
+from campaigns.guard_search import Guard, main
+from campaigns.seeded_promises import scenario
+from quorate import ShardRun, SingletonRun
+from quorate.admin.doctor import jobs as doctor
+from quorate.recipes.jobs import shard_plan, worker
+from quorate.recipes.jobs.context import Remnant
+from quorate.recipes.jobs.fallback import Fallback
+from quorate.recipes.jobs.record_queue import RecordQueue
+from quorate.recipes.jobs.scheduled_job import ScheduledJob
+from quorate.recipes.jobs.shard import Shard
+from quorate.recipes.jobs.singleton import Singleton
+from quorate.recipes.jobs.versions import JobVersions
+from quorate.recipes.jobs.worker import Worker
+from quorate.recipes.keys.lease import LeasedKey
+from quorate.recipes.locks import async_lock
+from support.system.patches import Patch, nothing, replaced_by, returns
+
+
+def by_seed(patch: Patch, promise: str, seed: int = 0) -> Guard:
+    """A guard without which a seed breaks this promise."""
+    return Guard(patch, scenario, seed, promise)
+
+
+def always(value: object) -> Any:
+    return replaced_by(property(lambda _: value))
+
+
+skipped = replaced_by(lambda *_: asyncio.sleep(0))
+never = replaced_by(lambda *_: asyncio.Event().wait())
+
+
+def counts_for_its_holder(_: Any) -> Any:
+    return lambda holders, workers: [note.worker for note in holders]
+
+
+def keeps_waiting(check_name: Any) -> Any:
+    return lambda self: self.taken_name or check_name(self)
+
+
+def gives_up_its_lock(stay: Any) -> Any:
+    async def mutant(self: Shard, hold: Any, *arguments: Any) -> Any:
+        hold.signal.set(worker.StopReason.ENDED)
+        return await stay(self, hold, *arguments)
+
+    return mutant
+
+
+def without_the_error(record: Any) -> Any:
+    return lambda self, hold, context, error: record(self, hold, context, None)
+
+
+def without_joining(outer_holds: Any) -> Any:
+    return lambda *arguments, **options: (outer_holds(*arguments, **options)[0], [])
+
+
+GUARDS = {
+    "a shard that keeps failing moves": by_seed(
+        (Shard, "_passed_on", replaced_by(lambda self, note: note)), "progress", seed=54
+    ),
+    "a failing shard counts for its home": by_seed(
+        (shard_plan, "homes", counts_for_its_holder), "calm", seed=22
+    ),
+    "a release that fails everywhere stands down": by_seed(
+        (Fallback, "begin", nothing), "progress", seed=103
+    ),
+    "a singleton that has left a task starts again": by_seed(
+        (Remnant, "exists", always(False)), "progress", seed=64
+    ),
+    "a pause stops what a singleton has left": by_seed(
+        (Singleton, "_until_forbidden", never), "stopping", seed=738
+    ),
+    "a shard that has returned keeps its hold": by_seed(
+        (Shard, "_stay", gives_up_its_lock), "progress", seed=27
+    ),
+    "work starts again after its lock was broken": by_seed(
+        (LeasedKey, "was_revoked", always(False)), "progress", seed=516
+    ),
+    "a trigger starts work beside a call that hangs": by_seed(
+        (JobVersions, "until_triggered", never), "progress", seed=65
+    ),
+    "health names a call that hangs": by_seed(
+        (Worker, "_report_if_stuck", skipped), "progress", seed=661
+    ),
+    "the doctor names work that does not run": by_seed(
+        (doctor, "_idle_parts", returns(set())), "progress", seed=65
+    ),
+    "a job starts when its name is free": by_seed(
+        (JobVersions, "check_name", keeps_waiting), "progress", seed=191
+    ),
+    "a shard's fence needs the lock of its job": by_seed(
+        (ShardRun, "_fence", replaced_by(SingletonRun._fence)), "stopping", seed=202
+    ),
+    "the error of a stopping shard is reported": by_seed(
+        (Worker, "report_stopping_error", skipped), "errors"
+    ),
+    "the error of an interrupted attempt is logged": by_seed(
+        (ScheduledJob, "_record_interruption", without_the_error), "errors", seed=159
+    ),
+    "a worker writes its records before it exits": by_seed(
+        (RecordQueue, "flush", skipped), "errors"
+    ),
+    "a function is the holder of its job's lock": by_seed(
+        (worker, "claim_for_job", nothing), "own lock", seed=18
+    ),
+    "a holder joins its own hold as a reader": by_seed(
+        (async_lock, "outer_holds", without_joining), "own lock", seed=8
+    ),
+}  # fmt: skip
+
+
+if __name__ == "__main__":
+    main(GUARDS)
