@@ -21,7 +21,7 @@ import pytest
 
 from quorate._platform import watchdog
 from quorate.cli import run
-from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
+from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN, _Watchdog
 from quorate.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
 from support.meta.source import ROOT
@@ -288,3 +288,11 @@ def test_the_command_of_a_writer_may_read_but_does_not_wait_for_itself(
 def test_a_command_runs_where_no_temporary_file_can_be_written(tmp_path: Path) -> None:
     with mock.patch("tempfile.tempdir", str(tmp_path / "missing")):
         assert run(["lock", "backup", "--", "true"]) == 0
+
+
+def test_the_watchdog_is_fed_before_a_shorter_lease_ends() -> None:
+    """A nested command with `--ttl 600` has the lease of the outer one, with 9 s left."""
+    dog = mock.Mock(_lock=mock.Mock(expires_in=9))
+    with mock.patch("asyncio.sleep", side_effect=EOFError) as sleep, pytest.raises(EOFError):
+        _Watchdog.feed(dog, 1, interval_s=600 / 20).send(None)
+    assert sleep.call_args.args[0] < 9 / 2

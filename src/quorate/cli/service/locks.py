@@ -260,7 +260,8 @@ class _Watchdog:
         """Keep extending the deadline to the time until which the lock is certainly held."""
         while True:
             self.set_deadline(pid, self._lease_end())
-            await asyncio.sleep(interval_s)
+            # The lease may be shorter than --ttl, as that of an outer `quorate lock` may be.
+            await asyncio.sleep(min(interval_s, self._lock.expires_in / 10) or interval_s)
 
     def set_deadline(self, pid: int, deadline: float) -> None:
         """Tell the watchdog to terminate `pid` at `deadline`, a time on the monotonic clock."""
