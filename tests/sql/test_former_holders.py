@@ -2,6 +2,7 @@
 
 import contextlib
 import sqlite3
+import sys
 from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 from unittest import mock
@@ -219,4 +220,27 @@ def test_on_sqlite_the_holder_reports_the_cause_until_it_gets_through(tmp_path, 
         assert "'ledger'" in caplog.text
         frozen.rollback()
         fence(successor, lock)
+        assert not client.health().problems
+
+
+def test_a_holder_that_is_still_waiting_on_sqlite_logs_the_cause(tmp_path, caplog, monkeypatch):
+    """Its thread is blocked, and nobody asks for the health report. A renewal must log the wait."""
+
+    def pass_fence():
+        with contextlib.closing(sqlite3.connect(tmp_path / "shop.db", timeout=HANG_S)) as database:
+            fence(database, lock)
+
+    monkeypatch.setattr(sys.modules["quorate.sql.fence"], "GRACE_S", 0.1)
+    with (
+        Client(tmp_path / "store", timeout=30) as client,
+        client.lock("ledger", ttl=600) as lock,
+        ThreadPoolExecutor(1) as pool,
+        contextlib.closing(sqlite3.connect(tmp_path / "shop.db")) as frozen,
+    ):
+        create_fence(frozen)
+        fence(frozen, Held(1))
+        successor = pool.submit(pass_fence)
+        wait_until(lambda: lock._spec.core.note_renewal() or "fence_blocked" in caplog.text)
+        frozen.rollback()
+        successor.result()
         assert not client.health().problems

@@ -20,12 +20,14 @@ from quorate.recipes.locks.fencing.tokens import (
     lineage_in,
     storage_name,
 )
-from quorate.recipes.locks.fencing.waits import GRACE_S
 from quorate.sql.connection import SqlConnection
 from quorate.sql.drivers import error_code
 
 log = logging.getLogger("quorate")
 
+GRACE_S = 5.0
+"""How long a holder waits for a former one before it acts. A program may release its lock just
+before it commits, and that transaction must be allowed to finish."""
 POLL_S = 0.05
 _MYSQL_LOCKED = 1205, 3572  # a lock wait has timed out; NOWAIT has found a lock
 _MYSQL_CANNOT_KILL = 1094, 1095  # the session has ended; it belongs to another user

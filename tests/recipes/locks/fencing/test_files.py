@@ -13,8 +13,6 @@ from unittest import mock
 import pytest
 
 from quorate import Client, Fenced, ForeignToken, ShardRun, fence_file, fence_headers
-from quorate.client.async_client import core_of
-from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
 from quorate.recipes.jobs.state import SHARDS_MAX
 from quorate.recipes.locks.fencing import files
@@ -234,19 +232,31 @@ def test_the_token_of_a_reader_has_room_beside_all_shards_and_rejects_none(tmp_p
 def test_a_holder_that_waits_for_the_block_of_a_former_one_reports_that(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Nobody asks for the health report at first, so a renewal of the lock must log the wait."""
-
     def write() -> None:
         with fence_file(tmp_path / "report", lock):
             pass
 
-    monkeypatch.setattr(files, "GRACE_S", 0.1)
+    monkeypatch.setattr(files, "BLOCKED_MAX_S", 0.1)
     with Client(tmp_path / "store", timeout=30) as client, ThreadPoolExecutor(1) as pool:
         with client.lock("report", ttl=600) as lock:
             with fence_file(tmp_path / "report", Held(1)):
                 successor = pool.submit(write)
-                renew = core_of(loop_of(client)._client).note_renewal
-                wait_until(lambda: renew() or str(tmp_path / "report") in caplog.text)
+                wait_until(lambda: str(tmp_path / "report") in caplog.text)
                 assert [it.reason for it in client.health().problems] == ["fence_blocked"]
             successor.result()
         assert not client.health().problems
+
+
+def test_a_reader_stores_its_token_only_while_no_other_reader_does(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Otherwise the older of two tokens could be written last, and a stale writer would pass."""
+
+    def store(file: TokenFile, lock: Held) -> None:
+        with file.readers_mutex() as mutex:
+            was_free.append(mutex.try_lock(shared=True))
+
+    was_free: list[bool] = []
+    monkeypatch.setattr(TokenFile, "announce_reader", store)
+    with fence_file(tmp_path / "report", Held(7, shared=True)):
+        assert was_free == [False]

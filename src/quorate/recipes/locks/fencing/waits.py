@@ -1,15 +1,13 @@
 """Reports a holder that waits at a fence, where a frozen former holder may keep it forever."""
 
+import math
 import time
 from typing import Self
 
 from quorate.recipes.locks.fencing.tokens import Fenceable
 from quorate.store.health.problems import HealthReason
-from quorate.store.health.registry import REMINDER_S, HealthRegistry
+from quorate.store.health.registry import REMINDER_S, STALL_S, HealthRegistry
 
-GRACE_S = 5.0
-"""How long a holder waits for a former one before it acts. A program may release its lock just
-before it commits, and that transaction must be allowed to finish."""
 REMEDY = "stop or resume the process that has it open, which may be a frozen former holder"
 
 _of_bare_tokens = HealthRegistry()  # for the log, if the lock's client is in another process
@@ -24,7 +22,7 @@ class FenceWait:
         normal_s: How long the block may take.
     """
 
-    def __init__(self, lock: Fenceable, obstacle: str, normal_s: float) -> None:
+    def __init__(self, lock: Fenceable, obstacle: str, normal_s: float = STALL_S) -> None:
         health: HealthRegistry = getattr(lock, "_health", None) or _of_bare_tokens
         self._subject = f"the holder of lock {lock.name!r}"
         self._indicator = health.shared_indicator(self._subject)
@@ -42,9 +40,12 @@ class FenceWait:
         if not self._has_failed:
             self._indicator.recover()
 
+    def report(self, until: float = math.inf) -> None:
+        """Report the problem now."""
+        self._indicator.report(HealthReason.FENCE_BLOCKED, self._cause, REMEDY, until=until)
+
     def fail(self, error: BaseException) -> None:
         """Explain an error that ends the wait. The problem remains until a fence is passed."""
         self._has_failed = True
-        until = time.time() + REMINDER_S
-        self._indicator.report(HealthReason.FENCE_BLOCKED, self._cause, REMEDY, until=until)
+        self.report(until=time.time() + REMINDER_S)
         error.add_note(f"{self._subject}: {self._cause}; {REMEDY}")
