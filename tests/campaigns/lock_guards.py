@@ -8,7 +8,9 @@ from typing import Any
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_locks import fenced_writes, readers_and_writers
 from quorate.recipes.keys import lock_fence
-from quorate.recipes.locks import lock_queue
+from quorate.recipes.locks import queue_limits
+from quorate.recipes.locks.queue_limits import QueueLimits
+from quorate.recipes.locks.shared_keys import KeyUsers
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.state_machines.log import MachineLog
 from support.system.patches import replaced_by
@@ -35,9 +37,17 @@ GUARDS = {
         (Committer, "_fail_fenced_calls", fails_all_calls), fenced_writes, promise="outcome"
     ),
     "a contender obeys the limits of those ahead": Guard(
-        (lock_queue, "_admits", replaced_by(lambda permits, ahead: len(ahead) < permits)),
+        (QueueLimits, "_nearest_before", replaced_by(lambda *_: None)),
         readers_and_writers,
         promise="limit",
+    ),
+    "a contender reads back to a key that is known or clear": Guard(
+        (queue_limits, "_is_clear", replaced_by(lambda _: True)),
+        readers_and_writers,
+        promise="limit",
+    ),
+    "only the last user of a key revokes its lease": Guard(
+        (KeyUsers, "leave", replaced_by(lambda *_: True)), readers_and_writers, promise="limit"
     ),
 }
 

@@ -20,9 +20,11 @@ from collections import Counter
 from collections.abc import Awaitable, Callable, Iterable, MutableMapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
+from unittest import mock
 
 import quorate
-from quorate import AsyncClient, AsyncTransaction, LockLost, RequestFailed, ServiceError
+from quorate import AsyncClient, AsyncLock, AsyncTransaction, LockLost, RequestFailed, ServiceError
+from quorate.recipes.locks import queue_limits
 from quorate.recipes.locks.lock_queue import SHARED
 from support.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
 from support.simulator import World, run_seed
@@ -203,7 +205,24 @@ async def readers_and_writers(world: World) -> Counter[str]:
     holds: list[_Hold] = []
     ends_at = world.now + FAULTS_S + 2
 
-    async def contend(client: AsyncClient) -> None:
+    async def stay(lock: AsyncLock, hold: _Hold) -> None:
+        for _ in range(random.randint(1, 5)):
+            await asyncio.sleep(0.12)
+            lock.check()
+            hold.seen_at = world.now
+
+    async def read_inside(client: AsyncClient, outer: _Hold) -> None:
+        """Take the shared lock again. With the outer reader's token, this prolongs that hold."""
+        with contextlib.suppress(ServiceError):
+            async with client.lock("catalog", shared=True, ttl=TTL_S) as lock:
+                lock.check()
+                if is_nested := lock.token == outer.token:
+                    world.counts["nested"] += 1
+                else:
+                    holds.append(_Hold(SHARED, lock.token, world.now, world.now))
+                await stay(lock, outer if is_nested else holds[-1])
+
+    async def contend(client: AsyncClient, other: AsyncClient, tasks: asyncio.TaskGroup) -> None:
         while world.now < ends_at:
             permits = random.choice([1, 1, 2, 5, *[SHARED] * 4])
             options = {"ttl": TTL_S, "wait": random.choice([None, None, None, 0, 1])}
@@ -215,17 +234,26 @@ async def readers_and_writers(world: World) -> Counter[str]:
                 async with lock:
                     lock.check()
                     holds.append(hold := _Hold(permits, lock.token, world.now, world.now))
-                    for _ in range(random.randint(1, 5)):
-                        await asyncio.sleep(0.12)
-                        lock.check()
-                        hold.seen_at = world.now
+                    if permits == SHARED and random.random() < 0.5:
+                        inner = tasks.create_task(read_inside(random.choice([client, other]), hold))
+                        if random.random() < 0.5:  # otherwise it may outlast this block
+                            await asyncio.wait({inner})
+                    await stay(lock, hold)
             await asyncio.sleep(random.uniform(0, 0.2))
 
     async def work(where: Any) -> None:
-        async with AsyncClient(where, timeout=3) as client:
-            await asyncio.gather(*(contend(client) for _ in range(3)))
+        async with (
+            AsyncClient(where, timeout=3) as client,
+            AsyncClient(where, timeout=3) as other,
+            asyncio.TaskGroup() as tasks,
+        ):
+            await asyncio.gather(*(contend(client, other, tasks) for _ in range(3)))
 
-    with simulated_store(world, STORES[world.seed % len(STORES)]) as store:
+    with (
+        simulated_store(world, STORES[world.seed % len(STORES)]) as store,
+        # With pages of 2 and 4 keys, nine contenders are a crowd.
+        mock.patch.multiple(queue_limits, FIRST_PAGE=2, GROWTH=2),
+    ):
         workers = [world.host(name).run(work, store.where) for name in WORKERS]
         inject_faults(world, store.hosts)
         await asyncio.wait_for(asyncio.gather(*workers), FAULTS_S + 45)  # no waiter is forgotten

@@ -20,7 +20,8 @@ def test_no_write_of_a_former_holder_takes_effect(seed: int) -> None:
 
 @EACH_STORE
 def test_no_reader_is_beside_a_writer(seed: int) -> None:
-    """The run shows something only if readers have overlapped, and writers have had turns."""
+    """The run shows something only if readers have overlapped and nested, and writers had turns."""
     (run,) = simulate(readers_and_writers, seeds=[seed])
     assert run.result["together"]
+    assert run.counts["nested"]
     assert run.result["exclusive"]

@@ -5,10 +5,11 @@ import contextlib
 import contextvars
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import Context
+from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, Client, LockLost, UsageError
+from quorate import AsyncClient, Client, LockLost, PermissionDenied, UsageError
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.locks.lock_ownership import claim_for_job
 from quorate.recipes.locks.lock_queue import Contender
@@ -171,6 +172,16 @@ async def test_a_reader_queues_if_the_outer_lock_ends_while_it_joins(world, step
                 await client.break_lock("catalog")
             assert await joining
         assert inner.token > token
+
+
+@on_site
+async def test_a_reader_queues_if_it_may_not_renew_the_lease_of_the_outer_one(site: Site):
+    """A program may have a client for each of two users."""
+    site.patch(ClientCore, "keep_alive", mock.AsyncMock(side_effect=PermissionDenied("foreign")))
+    lock = site.client.lock("catalog", shared=True)
+    async with lock as outer, lock as inner:
+        assert inner.token > outer.token
+    assert await site.client.locks() == []
 
 
 @simulate(seeds=1)

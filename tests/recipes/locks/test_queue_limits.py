@@ -5,7 +5,7 @@ import asyncio
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.recipes.locks.queue_limits import FIRST_PAGE, QueueLimits, marked_clear
+from quorate.recipes.locks.queue_limits import QueueLimits, marked_clear
 from quorate.store.api.items import Item
 from quorate.store.api.results import RangeResult
 
@@ -28,7 +28,7 @@ class Queue:
         return RangeResult(tuple(items), store_id=self.store_id)
 
     async def nearest_writer(self, limits, revision):
-        page = await self.read(FIRST_PAGE, revision)
+        page = await limits.first_page(self.read, revision)
         nearest, has_read_far = await limits.nearest_stricter(self.read, page)
         if nearest is None and has_read_far:
             self.values[revision] = marked_clear(READER)

@@ -69,12 +69,17 @@ class QueueLimits:
             limits = _all[key] = cls(is_stricter)
         return limits
 
+    @staticmethod
+    def first_page(read: Read, revision: int) -> Awaitable[RangeResult]:
+        """Read a contender's own key, and a few keys ahead of it."""
+        return read(FIRST_PAGE, revision)
+
     async def nearest_stricter(self, read: Read, page: RangeResult) -> tuple[Item | None, bool]:
         """Return the nearest key ahead that has a lower limit, if any, and whether it read far.
 
         Args:
             read: Reads the queue.
-            page: The result of `read` for FIRST_PAGE keys, beginning with the contender's own.
+            page: The result of `first_page`, which must have the contender's own key.
         """
         revision = page.items[0].create_revision
         async with self._reading:
