@@ -1,12 +1,13 @@
-"""A clean restart changes the store's id, and otherwise costs a program nothing."""
+"""A clean restart changes the store's id, but writes, locks and watches continue."""
 
 import asyncio
+import contextlib
 
 import pytest
 
 from campaigns.postgres.guards import started
 from campaigns.postgres.seeded import GRACE_S, database, fail_over, restart_cleanly
-from quorate import OutcomeUnknown, WritesLost
+from quorate import Compacted, OutcomeUnknown, WritesLost
 from quorate.client.async_client import core_of
 from support.simulator import World, simulate
 
@@ -82,3 +83,32 @@ async def test_a_client_knows_that_each_former_id_has_kept_its_writes(world: Wor
             restart_cleanly(world, server)
             await program.put("x")
             assert core_of(program.client).has_kept_writes(store_id)
+
+
+@pytest.mark.parametrize("is_clean", [True, False])
+@simulate(seeds=1)
+async def test_a_watch_continues_without_a_gap_only_after_a_clean_restart(
+    world: World, is_clean: bool
+) -> None:
+    """The watcher is paused while the server restarts twice, with a write after each restart."""
+    with database(world) as server:
+        watcher, writer = await started(world, "watcher", "writer")
+
+        async def watch() -> list[bytes]:
+            async with watcher.client.watch("k") as changes:
+                await anext(changes)  # the snapshot
+                return [(await anext(changes)).events[0].key for _ in range(2)]
+
+        watching = watcher(watch)
+        await asyncio.sleep(1)
+        watcher.host.pause()
+        for key in "k1", "k2":
+            if is_clean:
+                restart_cleanly(world, server)
+            else:
+                fail_over(world, server, server.tables.backup())
+            await writer(writer.client.info)
+            await writer.put(key)
+        watcher.host.resume()
+        with contextlib.nullcontext() if is_clean else pytest.raises(Compacted):
+            assert await watching == [b"k1", b"k2"]
