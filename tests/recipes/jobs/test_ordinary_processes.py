@@ -1,11 +1,16 @@
 """Jobs do what ordinary functions do: they fork, use pools, and call `sys.exit`."""
 
+import asyncio
 import pickle
+import threading
 from pathlib import Path
 
 import pytest
 
-from quorate import AsyncClient, Client, InvalidType
+from quorate import AsyncClient, Client, InvalidType, fence_file
+from quorate.admin.doctor.findings import FindingCode
+from quorate.admin.doctor.jobs import examine_jobs
+from support.client.helpers import Held
 from support.client.programs import Program
 from support.waiting import HANG_S, wait_until
 
@@ -151,3 +156,26 @@ def test_a_thread_that_has_finished_a_migration_is_not_repeated_after_a_pause(fo
             client.jobs.resume(name)
         wait_until(lambda: len(kept) == 2)
     assert (len(migrations), kept[0].should_stop) == (1, True)
+
+
+def test_the_doctor_names_a_shard_that_waits_at_a_fence_until_it_passes(folder: Path) -> None:
+    """The test keeps the file's fence open with an old token, as a frozen former owner would."""
+
+    async def examine() -> list[FindingCode]:
+        async with AsyncClient(folder, timeout=HANG_S) as operator:
+            return [finding.code for finding in await examine_jobs(operator)]
+
+    index, passed = folder.parent / "index", threading.Event()
+    with Client(folder, timeout=HANG_S) as client:
+
+        @client.sharded("indexer", shards=1, ttl=HANG_S)
+        def work(run):
+            with fence_file(index, run):
+                passed.set()
+            run.sleep(3600)
+
+        with fence_file(index, Held(1, "indexer")):
+            client.start()
+            wait_until(lambda: asyncio.run(examine()) == [FindingCode.FENCE_BLOCKED])
+        assert passed.wait(HANG_S)
+        wait_until(lambda: asyncio.run(examine()) == [])

@@ -17,6 +17,7 @@ takes the job's lock, and records what it does in the job's state, one key in th
 | `shard_admission` | how shards exclude other holders of the lock with the job's name |
 | `sharded_job`, `shard` | which shards a worker takes and gives up; its time with one shard |
 | `shard_plan`, `shard_locks` | which worker should have which shard; the locks of the shards |
+| `lock_notes` | what a holder tells other workers and the doctor in its lock's key |
 | `state` | the state machine of a job, without I/O |
 | `repository` | reads and writes that state atomically |
 | `record_queue` | writes the records of shards in the background |

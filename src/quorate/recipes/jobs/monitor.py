@@ -16,7 +16,7 @@ from quorate._util.tasks import TaskSet
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import ServiceError
 from quorate.store.health.heartbeat import DIRECTORY_VARIABLE, HeartbeatFile
-from quorate.store.health.problems import HealthReason
+from quorate.store.health.problems import HealthProblem, HealthReason
 from quorate.store.health.registry import STALL_S
 lazy from quorate.recipes.jobs.worker import Worker
 
@@ -44,6 +44,7 @@ class JobMonitor:
         directory = os.environ.get(DIRECTORY_VARIABLE)
         self._file = HeartbeatFile(Path(directory)) if directory else None
         self._tasks = TaskSet()
+        self._had_blocked_fence = False
 
     def start(self) -> None:
         """Start monitoring, on the event loop that runs the workers."""
@@ -68,13 +69,24 @@ class JobMonitor:
                 f"the process was paused, or its event loop blocked, for more than {STALL_S:g} s",
                 "unless the process was paused, move blocking calls out of `async def` functions",
             )
-            may_recover = bool(self._core.health.snapshot().problems)
-            for worker in list(self._workers if may_recover else self._to_check):
+            problems = self._core.health.snapshot().problems
+            self._note_blocked_fences(problems)
+            for worker in list(self._workers if problems else self._to_check):
                 worker.check_health()
                 if worker.is_quiet:
                     self._to_check.pop(worker, None)
             self._write_heartbeat()
             await asyncio.sleep(INTERVAL_S)
+
+    def _note_blocked_fences(self, problems: Sequence[HealthProblem]) -> None:
+        # To the store, a function that waits at a fence looks as if it were working.
+        causes = {
+            it.subject: it.cause for it in problems if it.reason is HealthReason.FENCE_BLOCKED
+        }
+        if causes or self._had_blocked_fence:
+            for worker in self._workers:
+                worker.note_blocked_fences(causes)
+        self._had_blocked_fence = bool(causes)
 
     async def _keep_probing(self, key: bytes) -> None:
         core = self._core

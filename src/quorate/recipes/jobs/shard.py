@@ -1,7 +1,6 @@
 """One worker's time with one shard: from queueing for its lock until it gives the shard up."""
 
 import asyncio
-import contextlib
 import logging
 import random
 import time
@@ -14,12 +13,12 @@ from quorate._util.backoff import Backoff
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import ShardRun, StopReason
 from quorate.recipes.jobs.invocation import describe
+from quorate.recipes.jobs.lock_notes import annotate
 from quorate.recipes.jobs.shard_locks import (
     ShardNote,
     ShardQueues,
     lock_name,
     lock_of_other_layout,
-    replace_note,
 )
 from quorate.recipes.jobs.state import BACKOFF_MAX_S, JobState, Layout, storable
 from quorate.recipes.jobs.status import STABLE_S, RunOutcome
@@ -253,7 +252,9 @@ class Shard:
         self._worker.record(hold, run, RunOutcome.DONE, "the function returned")
         self._note_success()
         note = _without_failures(note)
-        noting = asyncio.create_task(_replace_note(hold, replace(note, has_returned=True)))
+        noting = asyncio.create_task(
+            annotate(hold.contender, note=replace(note, has_returned=True))
+        )
         try:
             return note if await self._rest(hold, None) else None
         finally:
@@ -271,7 +272,7 @@ class Shard:
             self._note_success()
         if note.moves:
             await asyncio.sleep(BACKOFF_MAX_S - STABLE_S)
-            await _replace_note(hold, _without_failures(note))
+            await annotate(hold.contender, note=_without_failures(note))
 
     def _note_success(self) -> None:
         self.has_worked = True
@@ -287,10 +288,3 @@ class Shard:
 
 def _without_failures(note: ShardNote) -> ShardNote:
     return replace(note, failures=0, error="", moves=0, is_leaving=False)
-
-
-async def _replace_note(hold: LockHold, note: ShardNote) -> None:
-    while hold.contender.held:
-        with contextlib.suppress(ServiceError):  # the renewal of the lease reports an outage
-            return await replace_note(hold.contender, note)
-        await asyncio.sleep(RETRY_S)

@@ -16,11 +16,10 @@ from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
-from quorate.recipes.locks.lock_queue import Contender, Holder, holder_in
+from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.store.api.items import Change, Item
 from quorate.store.api.key_layout import LOCKS_PREFIX
-from quorate.store.api.lock_values import published_value, with_published_value
-from quorate.store.api.messages import Comparison, Put, Range, Relation, Target, Txn
+from quorate.store.api.messages import Range
 from quorate.store.api.values import prefix_end
 
 
@@ -81,20 +80,6 @@ async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str |
     spans = [(every, mine), (prefix_end(mine), prefix_end(every))]
     pages = await asyncio.gather(*(core.page(Range(*span, limit=1)) for span in spans))
     return next((name_in(page.items[0].key) for page in pages if page.items), None)
-
-
-async def replace_note(holder: Contender, note: ShardNote) -> None:
-    """Change the note of a holder, which keeps its token and its published value."""
-    core, lease = holder.spec.core, holder.lease
-    assert lease is not None
-    lease.value = msgspec.json.encode(msgspec.json.decode(lease.value) | {"note": note})
-    while (item := await core.get(lease.key)) is not None and item.lease == lease.id:
-        published = published_value(item.value)
-        value = lease.value if published is None else with_published_value(lease.value, published)
-        # A plain put could undo a `publish`, or create the key of a broken lock again.
-        is_same = Comparison(lease.key, Target.MOD_REVISION, Relation.EQUAL, item.mod_revision)
-        if (await core.write(Txn([is_same], [Put(lease.key, value, lease.id)]))).succeeded:
-            return
 
 
 class ShardQueues:

@@ -20,7 +20,7 @@ from support.system.promises.journal import Journal
 from support.system.promises.scenario import Scenario, Worker
 from support.waiting import HANG_S
 
-_COUNTERS = {"postgresql": "SERIAL", "mysql": "INTEGER AUTO_INCREMENT"}
+_COUNTERS = {"postgresql": "SERIAL", "mariadb": "INTEGER AUTO_INCREMENT"}
 
 
 class LiveStage:

@@ -13,6 +13,11 @@ REMEDY = "stop or resume the process that has it open, which may be a frozen for
 _of_bare_tokens = HealthRegistry()  # for the log, if the lock's client is in another process
 
 
+def subject_of(lock: str) -> str:
+    """Return the subject of the health problem about the holder of a lock."""
+    return f"the holder of lock {lock!r}"
+
+
 class FenceWait:
     """A `with` block that becomes a health problem of the lock's client if it takes too long.
 
@@ -24,7 +29,7 @@ class FenceWait:
 
     def __init__(self, lock: Fenceable, obstacle: str, normal_s: float = STALL_S) -> None:
         health: HealthRegistry = getattr(lock, "_health", None) or _of_bare_tokens
-        self._subject = f"the holder of lock {lock.name!r}"
+        self._subject = subject_of(lock.name)
         self._indicator = health.shared_indicator(self._subject)
         self._cause = f"its fence is blocked by {obstacle}"
         self._normal_s = normal_s

@@ -1,0 +1,64 @@
+"""What a worker tells others in the key with which it holds a lock. That ends with the hold."""
+
+import asyncio
+import contextlib
+from typing import NamedTuple
+
+import msgspec
+
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage
+from quorate.recipes.jobs.supervisor import RETRY_S
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.keys.names import name_in
+from quorate.recipes.keys.prefix_snapshot import visible_snapshot
+from quorate.recipes.locks.lock_queue import Contender, Holder, holder_in
+from quorate.store.api.errors import ServiceError
+from quorate.store.api.key_layout import LOCKS_PREFIX
+from quorate.store.api.lock_values import published_value, with_published_value
+from quorate.store.api.messages import Comparison, Put, Relation, Target, Txn
+
+
+class BlockedHolder(NamedTuple):
+    """A worker that holds a lock, and has noted an `obstacle` that keeps it from working."""
+
+    lock: str
+    holder: Holder
+    obstacle: str
+
+
+class _Obstacle(msgspec.Struct):
+    obstacle: str = ""
+
+
+async def annotate(holder: Contender, **fields: object) -> None:
+    """Set fields in a holder's key, which keeps its token and its published value.
+
+    This retries until it succeeds, or the lock is no longer held.
+    """
+    core, lease = holder.spec.core, holder.lease
+    assert lease is not None
+    lease.value = msgspec.json.encode(msgspec.json.decode(lease.value) | fields)
+    while holder.held:
+        with contextlib.suppress(ServiceError):  # the renewal of the lease reports an outage
+            item = await core.get(lease.key)
+            if item is None or item.lease != lease.id:
+                return
+            value = lease.value
+            if (published := published_value(item.value)) is not None:
+                value = with_published_value(value, published)
+            # A plain put could undo a `publish`, or create the key of a broken lock again.
+            is_same = Comparison(lease.key, Target.MOD_REVISION, Relation.EQUAL, item.mod_revision)
+            if (await core.write(Txn([is_same], [Put(lease.key, value, lease.id)]))).succeeded:
+                return
+        await asyncio.sleep(RETRY_S)
+
+
+async def blocked_holders(core: ClientCore) -> list[BlockedHolder]:
+    """Return the holders that have noted an obstacle, among the locks that the user may read."""
+    found = []
+    for key, item, _ in (await visible_snapshot(core, LOCKS_PREFIX, None)).events:
+        with contextlib.suppress(BadMessage):
+            if item is not None and (obstacle := decode_json(item.value, _Obstacle).obstacle):
+                found.append(BlockedHolder(name_in(key), holder_in(item.value), obstacle))
+    return found
