@@ -159,6 +159,20 @@ async def test_a_scheduled_run_is_retried_in_the_only_worker_after_a_break(world
 
 
 @simulate(seeds=1)
+async def test_the_doctor_accepts_a_return_that_a_late_error_follows(world: World) -> None:
+    fleet, hanging = Fleet(world), Hanging()
+    fleet.work = lambda run: asyncio.sleep(0) if hanging.calls else hanging()
+    fleet.start("a", shards=0)
+    await eventually(lambda: fleet.calls)
+    await fleet.operator.break_lock(JOB)
+    await asyncio.sleep(10)
+    hanging.is_woken = True
+    await asyncio.sleep(2)
+    assert (await fleet.operator.jobs.runs(JOB))[0].outcome is RunOutcome.FAILED
+    assert (len(fleet.calls), await doctor(fleet.operator)) == (2, [])
+
+
+@simulate(seeds=1)
 async def test_a_singleton_that_ignores_a_pause_is_reported(world: World) -> None:
     fleet = Fleet(world)
     work = fleet.work = Hanging()
