@@ -10,7 +10,6 @@ from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.target import StoreAccess
-lazy from quorate.admin.dashboard.server import DashboardServer
 
 
 def ui_command(
@@ -30,6 +29,9 @@ def ui_command(
     The dashboard listens only on the loopback interface, and runs until you press Ctrl-C. Anyone on
     this machine who knows its URL can act with your permissions, so keep the URL secret.
     """
+    # This is imported first, so that a missing extra is reported before anything else.
+    from quorate.admin.dashboard.server import DashboardServer
+
     terminal.keep_stdout_private()
     where = require_store(endpoints).with_access(endpoints, StoreAccess.WATCH)
     with (
