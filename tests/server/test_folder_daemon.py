@@ -103,7 +103,7 @@ def test_commands_use_the_same_folder_and_only_writes_create_it(
     monkeypatch.chdir(folder.parent)
     for words in (["get", "colour"], ["locks"], ["watch"], ["doctor"]):
         assert quorate(words) == BAD_ARGUMENTS
-        assert "./.quorate" in capsys.readouterr().err
+        assert "/.quorate" in capsys.readouterr().err
     assert not Path(".quorate").exists()
     Path("other").mkdir()
     assert quorate(["get", "colour", "--endpoints", "./other"]) == BAD_ARGUMENTS
