@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+from contextvars import Context
 from functools import partial
 
 import pytest
@@ -183,14 +184,28 @@ async def readers_share_a_lock_and_a_writer_keeps_its_place_among_them(stage: St
             turns.append((shared, [entry.holds for entry in await stage.queue()]))
 
     async with asyncio.TaskGroup() as tasks, stage.client.lock(stage.name, shared=True, ttl=HANG_S):
-        await tasks.create_task(hold(True))
+        # With this context, the tasks would use the key of this reader instead of queueing.
+        await tasks.create_task(hold(True), context=Context())
         await stage.queue_reaches(1)
         for number, shared in enumerate([False, True]):
-            tasks.create_task(hold(shared))
+            tasks.create_task(hold(shared), context=Context())
             await stage.queue_reaches(number + 2)
         await stage.outage()
         assert [entry.holds for entry in await stage.queue()] == [True, False, False]
     assert turns == [(True, [True, True]), (False, [True, False]), (True, [True])]
+
+
+async def a_nested_reader_overtakes_a_writer_and_outlasts_its_holder(stage: Stage) -> None:
+    outer = stage.client.lock(stage.name, shared=True, ttl=HANG_S)
+    inner = stage.rival.lock(stage.name, shared=True)
+    await outer.acquire()
+    writer = asyncio.create_task(stage.rival.lock(stage.name, ttl=HANG_S)(asyncio.sleep)(0))
+    await stage.queue_reaches(2)
+    async with inner:
+        await outer.release()
+        await stage.outage()
+        assert [entry.holds for entry in await stage.queue()] == [True, False]
+    await writer
 
 
 async def a_semaphore_does_not_enter_a_lock_that_is_held(stage: Stage) -> None:
