@@ -11,6 +11,7 @@ import importlib
 import inspect
 import sys
 import textwrap
+from annotationlib import Format
 from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
 from typing import Any
@@ -82,7 +83,7 @@ def problems(thing: Any) -> Iterator[str]:
     if inspect.isfunction(thing):
         yield from _parameter_problems(thing, sections)
         yield from _raise_problems(thing, sections)
-        result = str(inspect.signature(thing).return_annotation)
+        result = inspect.signature(thing, annotation_format=Format.STRING).return_annotation
         if result not in NO_RESULT and not sections.keys() & {Section.returns, Section.yields}:
             yield "has no Returns section"
     elif inspect.isclass(thing) and not issubclass(thing, BaseException | enum.Enum):

@@ -3,6 +3,7 @@
 import inspect
 import re
 import textwrap
+from annotationlib import Format, get_annotations
 from typing import Any
 
 from docsite.markup import block, escape
@@ -35,7 +36,7 @@ def signature(name: str, function: Any) -> str:
         if index > 0 or parameter.name not in ("self", "cls"):
             parameters.append(parameter.replace(annotation=parameter.empty, default=default))
     keyword = "async def" if inspect.iscoroutinefunction(function) else "def"
-    result = str(function.__annotations__.get("return"))
+    result = get_annotations(function, format=Format.STRING).get("return", "")
     arrow = f" -> {result}" if re.search("Async|Awaitable", result) else ""
     return block(f"{keyword} {name}{inspect.Signature(parameters)}{arrow}", "python")
 

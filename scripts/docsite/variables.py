@@ -14,7 +14,11 @@ def variables_of(module: ModuleType) -> dict[str, str]:
     statements = ast.parse(inspect.getsource(module)).body
     for statement, following in pairwise([*statements, None]):
         match statement:
-            case ast.Assign(targets=[ast.Name(name)]) | ast.AnnAssign(target=ast.Name(name)):
+            case (
+                ast.Assign([ast.Name(name)])
+                | ast.AnnAssign(ast.Name(name))
+                | ast.TypeAlias(ast.Name(name))
+            ):
                 found[name] = " ".join(_string_in(following).split())
     return found
 
