@@ -170,6 +170,23 @@ def test_an_ordinary_user_ends_its_own_sessions_and_waits_for_those_of_others(le
     assert [commits(frozen), commits(of_admin), commits(waiting.result())] == [False, True, True]
 
 
+@pytest.mark.parametrize("kind", database_cases(["postgres"]))
+def test_a_user_that_has_assumed_a_role_ends_its_own_session_and_keeps_the_role(ledger):
+    """The database is hardened, so the user may not execute DO either."""
+    login, role = (f"{ledger.database.name}_{it}" for it in ("login", "role"))
+    ledger.database.sql(
+        f"CREATE ROLE {role}",
+        f"CREATE USER {login} NOINHERIT IN ROLE {role}",
+        f"GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}",
+        "REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC",
+    )
+    frozen, successor = (ledger.connect(user=login, options=f"-c role={role}") for _ in range(2))
+    ledger.begin(reader(5), frozen)
+    ledger.begin(writer(7), successor)
+    assert successor.execute("SELECT current_user").fetchall() == [(role,)]
+    assert (commits(successor), commits(frozen)) == (True, False)
+
+
 @pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
 def test_the_lock_timeout_of_a_session_is_kept_and_obeyed(ledger):
     waiter = ledger.connect(init_command="SET innodb_lock_wait_timeout = 1")

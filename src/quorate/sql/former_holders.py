@@ -66,9 +66,9 @@ class Mark(NamedTuple):
         return hashlib.sha256(text.encode()).digest()[:8]
 
     def log_end(self, session: int) -> None:
-        """Log that a former holder's session is being ended."""
+        """Log that a former holder's session was ended."""
         log.warning(
-            "lock %r: ending database session %d, in which a former holder of the lock has kept a "
+            "lock %r: ended database session %d, in which a former holder of the lock had kept a "
             "fenced transaction open",
             self.lock.name,
             session,
@@ -86,15 +86,22 @@ _MARKS = (
     "FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND pid <> pg_backend_pid() "
     "AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) ORDER BY half"
 )
+# The conditions on roles are the server's own, whose violation would abort this transaction. A
+# session that waits for a standby has committed, and ending it would reveal that too early.
 _TERMINATE = (
-    "DO $$ BEGIN PERFORM pg_terminate_backend(pid) FROM pg_locks "
-    "WHERE pid = {} AND virtualtransaction = '{}' AND locktype = 'virtualxid'; "
-    "EXCEPTION WHEN insufficient_privilege THEN NULL; END $$"
+    "SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid) "
+    "JOIN pg_roles ON pg_roles.oid = usesysid "
+    "WHERE pid = ? AND virtualtransaction = ? AND locktype = 'virtualxid' "
+    "AND wait_event IS DISTINCT FROM 'SyncRep' "
+    "AND (NOT rolsuper OR current_setting('is_superuser') = 'on') "
+    "AND (pg_has_role(usesysid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))"
 )
-_REQUIRE_NEW_SNAPSHOT = (
-    "DO $$ BEGIN IF current_setting('transaction_isolation') NOT LIKE 'read %' THEN "
-    "RAISE serialization_failure USING MESSAGE = 'could not serialize access, because this "
-    "transaction has waited for another one at the fence'; END IF; END $$"
+_HAS_ONE_SNAPSHOT = (
+    "SELECT 1 WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
+)
+_FAIL_TO_SERIALIZE = (
+    "DO $$ BEGIN RAISE serialization_failure USING MESSAGE = 'could not serialize access, because "
+    "this transaction has waited for another one at the fence'; END $$"
 )
 
 
@@ -122,13 +129,26 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
         await sql.fetch(f"SELECT pg_sleep({POLL_S})")
         former = await _older_in_postgresql(sql, mark)
     for session, transaction in former:
-        mark.log_end(session)
-        await sql.execute(_TERMINATE.format(session, transaction))
+        if await _terminate(sql, session, transaction):
+            mark.log_end(session)
     await sql.fetch(f"SELECT pg_{gate}", key)
     # At REPEATABLE READ, this transaction would miss what it has waited for. If that was a writer,
     # the server notices the changed token by itself, but readers leave the token as it is.
-    if not is_shared and set(first.values()) != {Role.WRITER}:
-        await sql.execute(_REQUIRE_NEW_SNAPSHOT)
+    may_miss = not is_shared and set(first.values()) != {Role.WRITER}
+    if may_miss and await sql.fetch(_HAS_ONE_SNAPSHOT):
+        await sql.execute(_FAIL_TO_SERIALIZE)
+
+
+async def _terminate(sql: SqlConnection, session: int, transaction: str) -> bool:
+    """End a session that is still in this transaction. Returns False if that was not possible."""
+    if await sql.fetch(_TERMINATE, session, transaction):
+        return True
+    # After SET ROLE, as with Django's `assume_role`, a user may not end even its own sessions.
+    [(role,)] = await sql.fetch("SELECT current_setting('role')")
+    await sql.fetch("SELECT set_config('role', 'none', true)")
+    has_ended = bool(await sql.fetch(_TERMINATE, session, transaction))
+    await sql.fetch("SELECT set_config('role', ?, true)", role)
+    return has_ended
 
 
 def _classes(mark: Mark, role: Role) -> tuple[int, int]:
@@ -231,9 +251,9 @@ async def _end_others_in_mysql(sql: SqlConnection, table: str, marks: Sequence[M
     for (session,) in await sql.fetch(f"SELECT id FROM {schema}.processlist"):
         for mark in marks:
             if await is_former(session, mark):
-                mark.log_end(session)
                 try:
                     await sql.execute(f"KILL {session:d}")
+                    mark.log_end(session)
                     has_ended_any = True
                 except Exception as error:
                     if error_code(error) not in _MYSQL_CANNOT_KILL:
