@@ -358,7 +358,8 @@ def test_a_worker_that_ignores_the_field_shards_does_not_take_the_job_for_its_si
 
 @pytest.mark.slow
 def test_a_role_needs_the_job_and_the_names_below_it(tmp_path: Path) -> None:
-    """With only the job's name, a worker is told what it lacks, and a viewer does not see 0."""
+    """With only the job's name, a worker is told what it lacks, and a viewer does not see 0.
+    With both, it may also note that a shard has returned, as shard 0 does."""
     with (
         LocalCluster(tmp_path, nodes=1, port=0, secure=True) as cluster,
         cluster.client(timeout=HANG_S) as root,
@@ -371,15 +372,16 @@ def test_a_role_needs_the_job_and_the_names_below_it(tmp_path: Path) -> None:
             secret = root.users.create_token(user).secret
             where = re.sub("//.*@", f"//{secret}@", cluster.connection_string)
             client = clients.enter_context(Client(where, timeout=HANG_S))
-            client.sharded(JOB, shards=2, ttl=HANG_S)(lambda run: run.sleep(3600))
+            client.sharded(JOB, shards=2, ttl=HANG_S)(lambda run: run.shard and run.sleep(3600))
             client.start()
             return client
 
         narrow = worker("narrow", JOB)
         wait_until(lambda: "indexer/*" in str(narrow.health().problems))
         wide = worker("wide", JOB, f"{JOB}/*")
+        wait_until(lambda: all(it.holder for job in wide.jobs.list() for it in job.shards))
         wait_until(
-            lambda: [summarize(job).progress for job in wide.jobs.list()] == ["2 of 2 running"]
+            lambda: [summarize(job).progress for job in wide.jobs.list()] == ["1 of 2 running"]
         )
         summary = summarize(narrow.jobs.list()[0])
         assert ([label.text for label in summary.labels], summary.progress) == (

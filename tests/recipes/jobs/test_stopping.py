@@ -2,16 +2,17 @@
 
 import asyncio
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import pytest
 
-from quorate import AsyncClient, HealthReason, LockLost, RunOutcome, SingletonRun
+from quorate import AsyncClient, HealthProblem, HealthReason, LockLost, RunOutcome, SingletonRun
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.doctor.jobs import examine_jobs
 from support.recipes.jobs.shards import JOB, Fleet
 from support.recipes.jobs.workers import Workers
+from support.recipes.simulated_stores import ETCD_API, simulated_store
 from support.simulator import World, simulate
 from support.waiting import eventually
 
@@ -74,15 +75,25 @@ async def test_a_singleton_that_has_returned_starts_again_only_if_it_has_left_wo
     assert await doctor(workers.operator) == []
 
 
+@pytest.mark.parametrize("kind", ["one replica", "postgres", ETCD_API, "pbft"])
+@pytest.mark.slow("pbft")
 @simulate(seeds=1)
-async def test_a_shard_that_has_returned_keeps_its_lock_and_its_value(world: World) -> None:
-    fleet = Fleet(world)
-    fleet.work = lambda run: run.publish_async("http://a")
-    fleet.start("a", shards=1)
-    await asyncio.sleep(5)
-    (call,), (shard,) = fleet.calls, (await fleet.status()).shards
-    state = await fleet.operator.lock(call.run.name).state()
-    assert (state.token, state.value, shard.running_since) == (call.run.token, b"http://a", None)
+async def test_a_shard_that_has_returned_keeps_its_lock_and_its_value(
+    world: World, kind: str
+) -> None:
+    runs = []
+
+    async def announce(run: SingletonRun) -> None:
+        runs.append(run)
+        await run.publish_async("http://a")
+
+    with simulated_store(world, kind) as store:
+        workers = Workers(world, store.where)
+        workers.start_with(lambda client, host: client.sharded(JOB, shards=1)(announce), "a")
+        await asyncio.sleep(10)
+        (run,), (job,) = runs, await workers.operator.jobs.list()
+        state = await workers.operator.lock(run.name).state()
+        assert (state.token, state.value, job.running_since) == (run.token, b"http://a", None)
 
 
 @simulate(seeds=1)
@@ -114,8 +125,12 @@ class Hanging:
         raise TimeoutError("the request has ended at last")
 
 
-def reasons(client: AsyncClient) -> list[HealthReason]:
-    return [problem.reason for problem in client.health().problems]
+async def problems(fleet: Fleet) -> Sequence[HealthProblem]:
+    return (await fleet.on("a", fleet.clients["a"].health)).problems
+
+
+async def reasons(fleet: Fleet) -> list[HealthReason]:
+    return [problem.reason for problem in await problems(fleet)]
 
 
 @both_kinds
@@ -137,10 +152,10 @@ async def test_work_starts_beside_a_hanging_call_only_at_the_request_of_an_opera
         assert (work.calls, await doctor(fleet.operator)) == (1, [FindingCode.JOB_NOT_RUNNING])
         await fleet.operator.jobs.trigger(JOB)
     await asyncio.sleep(20)
-    assert (work.calls, reasons(fleet.clients["a"])) == (2, [HealthReason.RUN_OVERDUE])
+    assert (work.calls, await reasons(fleet)) == (2, [HealthReason.RUN_OVERDUE])
     work.is_woken = True
     await asyncio.sleep(3)
-    assert (work.calls, reasons(fleet.clients["a"]), len(failures)) == (2, [], 1)
+    assert (work.calls, await reasons(fleet), len(failures)) == (2, [], 1)
     assert "at last" in (await fleet.operator.jobs.runs(JOB))[0].reason
 
 
@@ -180,8 +195,9 @@ async def test_a_singleton_that_ignores_a_pause_is_reported(world: World) -> Non
     await eventually(lambda: fleet.calls)
     await fleet.operator.jobs.pause(JOB)
     await asyncio.sleep(15)
+    reported = await problems(fleet)
     work.is_woken = True
-    assert any(f"--break {JOB}" in each.remedy for each in fleet.clients["a"].health().problems)
+    assert any(f"--break {JOB}" in each.remedy for each in reported)
 
 
 STOPS: dict[str, Callable[[Fleet], Any]] = {

@@ -8,15 +8,16 @@ import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
+from quorate.recipes.jobs.context import StopSignal
 from quorate.recipes.jobs.supervisor import RETRY_S
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import name_in
 from quorate.recipes.keys.prefix_snapshot import visible_snapshot
-from quorate.recipes.locks.lock_queue import Contender, Holder, holder_in
+from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.store.api.errors import ServiceError
 from quorate.store.api.key_layout import LOCKS_PREFIX
-from quorate.store.api.lock_values import published_value, with_published_value
-from quorate.store.api.messages import Comparison, Put, Relation, Target, Txn
+from quorate.store.api.lock_values import with_published_value
+from quorate.store.api.messages import replace_leased_value
 
 
 class BlockedHolder(NamedTuple):
@@ -31,27 +32,28 @@ class _Obstacle(msgspec.Struct):
     obstacle: str = ""
 
 
-async def annotate(holder: Contender, **fields: object) -> None:
-    """Set fields in a holder's key, which keeps its token and its published value.
+async def annotate(signal: StopSignal, **fields: object) -> None:
+    """Set fields in the key of a run's lock, which keeps its token and its published value.
 
     This retries until it succeeds, or the lock is no longer held.
     """
-    core, lease = holder.spec.core, holder.lease
+    holder, lease = signal.contender, signal.contender.lease
     assert lease is not None
     lease.value = msgspec.json.encode(msgspec.json.decode(lease.value) | fields)
-    while holder.held:
-        with contextlib.suppress(ServiceError):  # the renewal of the lease reports an outage
-            item = await core.get(lease.key)
-            if item is None or item.lease != lease.id:
-                return
-            value = lease.value
-            if (published := published_value(item.value)) is not None:
-                value = with_published_value(value, published)
-            # A plain put could undo a `publish`, or create the key of a broken lock again.
-            is_same = Comparison(lease.key, Target.MOD_REVISION, Relation.EQUAL, item.mod_revision)
-            if (await core.write(Txn([is_same], [Put(lease.key, value, lease.id)]))).succeeded:
-                return
-        await asyncio.sleep(RETRY_S)
+
+    def current_value() -> bytes:
+        published = signal.published
+        return lease.value if published is None else with_published_value(lease.value, published)
+
+    written = None
+    # The write may have overwritten a concurrent `publish`, which then changes the current value.
+    while holder.held and (value := current_value()) != written:
+        try:
+            await holder.spec.core.write(replace_leased_value(lease.key, lease.id, value))
+        except ServiceError:  # the renewal of the lease reports an outage
+            await asyncio.sleep(RETRY_S)
+        else:
+            written = value
 
 
 async def blocked_holders(core: ClientCore) -> list[BlockedHolder]:

@@ -252,9 +252,7 @@ class Shard:
         self._worker.record(hold, run, RunOutcome.DONE, "the function returned")
         self._note_success()
         note = _without_failures(note)
-        noting = asyncio.create_task(
-            annotate(hold.contender, note=replace(note, has_returned=True))
-        )
+        noting = asyncio.create_task(annotate(hold.signal, note=replace(note, has_returned=True)))
         try:
             return note if await self._rest(hold, None) else None
         finally:
@@ -272,7 +270,7 @@ class Shard:
             self._note_success()
         if note.moves:
             await asyncio.sleep(BACKOFF_MAX_S - STABLE_S)
-            await annotate(hold.contender, note=_without_failures(note))
+            await annotate(hold.signal, note=_without_failures(note))
 
     def _note_success(self) -> None:
         self.has_worked = True
