@@ -1,21 +1,27 @@
 """A read-only server is no primary: it may lack any commit, so what it shows proves nothing."""
 
+import asyncio
 import contextlib
 import queue
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import psycopg
 import pytest
 
 import quorate
 from quorate.sql import Coordinator, DatabaseUnsuitable, Outbox, create_outbox
+from quorate.sql.connection import adapt, resolve
+from quorate.sql.sources import connector
 from quorate.sql.two_phase import check_database, requirements
 from quorate.sql.two_phase.databases import Database as OwnConnection
 from quorate.sql.two_phase.ids import TransactionId
+from quorate.store.transports.postgres.schema import IS_WRITABLE
 from support.servers.mariadb import MariaDB
 from support.servers.marks import database_cases
 from support.servers.mysql import MySQL
+from support.servers.pgbouncer import PgBouncer
 from support.servers.postgres import Postgres, Standby, role_url
 from support.servers.server import Database, Server
 from support.servers.wire import Wire
@@ -148,3 +154,41 @@ def test_a_client_that_only_reads_leaves_a_server_that_is_made_read_only(
     with quorate.Client(role_url(database, new.port), timeout=HANG_S) as writer:
         writer.put("price", "new")
     assert reader.get("price").value == b"new"
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_the_primary_is_found_behind_poolers_that_remember_the_former_roles(
+    is_async: bool, stack: contextlib.ExitStack
+) -> None:
+    """PgBouncer greets each client with the settings of its first connection to the server."""
+    old = stack.enter_context(Postgres())
+    database = old.create_role_database()
+    new = stack.enter_context(Standby(old))
+    url = role_url(database, *(stack.enter_context(PgBouncer(it)).port for it in (new, old)))
+
+    async def port() -> int:
+        sql = adapt(await resolve(connector(url, is_async=is_async)()))
+        try:
+            assert not await sql.in_transaction()
+            return (await sql.fetch("SELECT inet_server_port()"))[0][0]
+        finally:
+            await resolve(sql.discard())
+
+    assert asyncio.run(port()) == old.port
+    make_read_only(database)
+    with pytest.raises(psycopg.OperationalError, match="read-only"):
+        wait_until(lambda: not asyncio.run(port()))
+    new.promote()
+    assert asyncio.run(port()) == new.port
+
+
+def test_a_setting_of_the_session_does_not_hide_that_the_server_is_read_only(
+    stack: contextlib.ExitStack,
+) -> None:
+    """PgBouncer 1.26 sends this SET for each client of a pool that is older than the switchover."""
+    database = stack.enter_context(Postgres()).create_database()
+    make_read_only(database)
+    with database.connect(autocommit=True) as connection:
+        connection.execute("SET default_transaction_read_only = off")
+        assert connection.execute(f"SELECT {IS_WRITABLE}").fetchall() == [(False,)]
+        assert connection.execute("SHOW transaction_read_only").fetchall() == [("off",)]

@@ -22,7 +22,7 @@ POSTGRESQL = {
     "server_version_num": "130000",
     "max_prepared_transactions": "1",
     "fsync": "on",
-    "transaction_read_only": "off",
+    "is_writable": "true",
 }
 MARIADB = {
     "version": "10.11.14-MariaDB",
@@ -39,7 +39,7 @@ MARIADB = {
         ({"server_version_num": "120020"}, "PostgreSQL 12"),
         ({"max_prepared_transactions": "0"}, "max_prepared_transactions"),
         ({"fsync": "off"}, "fsync = on"),
-        ({"transaction_read_only": "on"}, "standby"),
+        ({"is_writable": "false"}, "standby"),
     ],
 )
 def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:

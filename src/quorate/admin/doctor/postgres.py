@@ -83,7 +83,7 @@ async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
         )
         if (head := (await table.exchange(None, flush=False)).head) is None:
             raise StoreMissing(f"there is no store at {url}")
-        is_restarted = not head.is_intact and await table.is_restarted()
+        is_restarted = not head.is_intact and bool(await table.restarted_instance())
         machine = await read_store(table, str(url))
     info = machine.read(messages.Info())
     assert isinstance(info, StoreInfo)
@@ -134,6 +134,12 @@ def diagnose_database(survey: DatabaseSurvey) -> Iterator[Finding]:
             "fsync is off, so a crash of the server's machine can lose commits unnoticed; a lock "
             "can then have two holders, and tokens can repeat",
             "set fsync = on in the server's configuration",
+        )
+    if not survey.server.is_logged:
+        yield Finding(
+            FindingCode.FSYNC_OFF,
+            "one of Quorate's tables is UNLOGGED, so a crash or a failover empties it",
+            "execute ALTER TABLE … SET LOGGED for quorate_head, quorate_log and quorate_snapshot",
         )
     yield from _size(survey)
     if abs(survey.ahead_s) > CLOCK_SKEW_MAX_S:

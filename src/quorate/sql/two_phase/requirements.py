@@ -52,7 +52,7 @@ SQLITE = Problem(
 )
 READ_ONLY = Problem(
     "read_only",
-    "the server is a standby or is read-only, so it cannot list or finish prepared transactions",
+    "the server is a standby or is read-only, so it may not show all prepared transactions",
     "connect to the primary",
 )
 STAYS_ATTACHED = Problem(
@@ -87,7 +87,7 @@ def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
         )
     if settings["fsync"] != "on":
         yield Problem("fsync", "a power loss could undo a prepared transaction", "set fsync = on")
-    if settings["transaction_read_only"] == "on":
+    if settings["is_writable"] == "false":
         yield READ_ONLY
 
 

@@ -281,8 +281,8 @@ def test_only_a_flush_and_an_epoch_change_commit_synchronously(
         client.get("x")  # declares the epoch change
         client.put("x", "2")
         seen = database.sql("SELECT * FROM seen")
-    change, mark = [("INSERT", used), ("UPDATE", used)], ("UPDATE", "off")
-    assert seen == [*change, mark, ("INSERT", "off"), ("UPDATE", used)]
+    change, mark = [("INSERT", used), ("UPDATE", used)], ("UPDATE", "local")
+    assert seen == [*change, mark, mark, ("INSERT", "off"), ("UPDATE", used)]
 
 
 def test_a_role_that_may_not_read_the_timeline_changes_the_epoch_once_for_a_restart(

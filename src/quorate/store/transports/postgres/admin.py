@@ -33,6 +33,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
         is_pooled: Whether a pooler is in between, so that processes poll.
         synchronous_standby_names: That setting; "" if replication is asynchronous.
         fsync: That setting. Without it, a crash of the host can lose writes unnoticed.
+        is_logged: False if a table is UNLOGGED, so that a crash empties it.
         has_timeline: False if the server denies its identity, so that a clean restart counts as a
             failover.
         table_bytes: The size of the tables of all stores in the schema, with their dead rows.
@@ -46,6 +47,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
     is_pooled: bool
     synchronous_standby_names: str
     fsync: bool
+    is_logged: bool
     has_timeline: bool
     table_bytes: int
     notify_error: str | None
@@ -81,11 +83,11 @@ class WritesBlocked(Unavailable):
 async def describe(url: PostgresUrl) -> DatabaseFacts:
     """Query the server. This creates nothing. Raises RequestFailed."""
     with contextlib.closing(await open_table(url, False)) as table:
-        ((database, version, standbys, fsync, has_timeline, size),) = await table.query(
+        ((database, version, standbys, fsync, is_logged, has_timeline, size),) = await table.query(
             "SELECT current_database(), split_part(current_setting('server_version'), ' ', 1), "
             "current_setting('synchronous_standby_names'), current_setting('fsync'), "
-            f"{table.schema}.quorate_timeline() IS NOT NULL, "
-            f"sum(pg_total_relation_size(name)) FROM unnest({_tables(table)}) name"
+            f"bool_and(relpersistence = 'p'), {table.schema}.quorate_timeline() IS NOT NULL, "
+            f"sum(pg_total_relation_size(oid)) FROM pg_class WHERE oid = ANY ({_tables(table)})"
         )
         return DatabaseFacts(
             table.connection.endpoint,
@@ -95,6 +97,7 @@ async def describe(url: PostgresUrl) -> DatabaseFacts:
             table.connection.is_pooled,
             standbys or "",
             fsync == "on",
+            is_logged == "t",
             has_timeline == "t",
             int(size or 0),
             await table.try_notify(["trial"], 0),

@@ -3,8 +3,8 @@
 With asynchronous replication, the primary may grant a lock to A, and die before the standby has the
 entry. The promoted standby knows nothing of A. Without this rule it would grant the same lock to B,
 with the same fencing token, while A still relied on it. Nobody can tell from the surviving log
-whether entries were lost, so every failover is treated as if they were. So is a crash, which looks
-exactly like the start of a backup (see `restarts`):
+whether entries were lost, so every failover is treated as if they were. So is a start after a
+crash, which looks exactly like the start of a backup (see `restarts`):
 
 1. The database appends nothing but an epoch change to a log that has been moved (`Head.is_intact`),
    and each append names its epoch, so no request from an earlier epoch takes effect in the new one.

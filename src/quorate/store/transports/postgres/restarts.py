@@ -6,82 +6,86 @@ only in the run of the server that has written it.
 
 The functions in `schema` also accept a later run, if the head's `timeline` is the server's. They
 cannot be replaced: the application's role need not own them, and earlier releases call them, too.
-Instead, a process *marks* the head, by storing the name of the server's run in that column. No
-timeline equals such a name, so the programs of every release then notice the next start.
+Instead, a process *marks* the head, by storing a text in that column which is no timeline. The
+programs of every release then notice the next start.
 
-The name consists of the timeline, and of the time at which the statistics of the archiver were
-reset. The server keeps its statistics only across a clean shutdown. If they are reset for another
-reason, or the role may not read them, the next clean restart merely counts as a failover.
+The mark then gets a *name*: the timeline, and the time at which the statistics of the archiver were
+reset. The server discards its statistics after a crash, and when it starts from a backup. If they
+are reset for another reason, or cannot be read, the next clean restart merely counts as a failover.
+
+These are plain statements, because a role may be denied the use of DO.
 """
 
+from quorate.store.api.store_format import FORMAT
 from quorate.store.transports.postgres.table import Append
 
-_UNKNOWN = "'run unknown'"
-_NAME_RUN = """
-    BEGIN
-        SELECT 'run ' || {schema}.quorate_timeline() || '/'
-            || (date_part('epoch', stats_reset) * 1000000)::bigint
-        INTO run FROM pg_stat_archiver;
-    EXCEPTION WHEN insufficient_privilege THEN
-    END
-"""
-# A row that another transaction has copied must not be updated, which would make it look intact.
-_OWN_HEAD = "store = '{store}' AND xmin::text::bigint = txid % 4294967296"
-_UNMARKED = f"{_OWN_HEAD} AND coalesce(timeline, '') NOT LIKE 'run %'"
-_MARK = f"""DO $$ DECLARE run text; BEGIN
-    IF EXISTS (SELECT FROM {{schema}}.quorate_head WHERE {_UNMARKED}) THEN
-        {_NAME_RUN};
-        PERFORM set_config('synchronous_commit', 'off', true);
-        UPDATE {{schema}}.quorate_head SET txid = txid_current(), timeline = coalesce(
-            CASE WHEN instance = {{schema}}.quorate_instance() THEN run END, {_UNKNOWN}
-        ) WHERE {_UNMARKED};
-    END IF;
-END $$"""
-_FIND_RESTARTED = f"""
-    {_NAME_RUN};
-    SELECT * INTO head FROM {{schema}}.quorate_head
-    WHERE {_OWN_HEAD} AND timeline = run AND instance <> {{schema}}.quorate_instance()
-"""
-_CHECK = f"""DO $$ DECLARE run text; head record; BEGIN
-    {_FIND_RESTARTED};
-    PERFORM set_config('quorate.is_restarted', FOUND::text, true);
-END $$;SELECT current_setting('quorate.is_restarted')"""
-# The values are settings, so that pg_stat_statements sees the same block after each restart.
-_RESUME = f"""SELECT set_config('quorate.entry', '{{entry}}', true),
-    set_config('quorate.epoch', '{{epoch}}', true), set_config('quorate.next', '{{next}}', true);
-DO $$ DECLARE run text; head record; BEGIN
-    {_FIND_RESTARTED};
-    IF NOT FOUND THEN
-        RETURN;
-    ELSIF {{schema}}.quorate_append(
-        head.store, {{format}}, current_setting('quorate.epoch')::bigint,
-        decode(current_setting('quorate.entry'), 'hex'), current_setting('quorate.next')::bigint,
-        NULL, NULL, NULL, ARRAY[]::text[]
-    ) > 0 THEN
-        UPDATE {{schema}}.quorate_head SET timeline = run, grace_until_ms = head.grace_until_ms
-        WHERE store = head.store;
-    END IF;
-END $$"""
+STATISTICS_TIMEOUT_MS = 2_500
+"""Before version 15, the statistics come from a collector, for which a query may wait for 10 s.
+That would exceed `connection.SILENCE_S` at each attempt, and so keep the store from opening."""
+
+_UNNAMED = "'run unknown'"
 
 
-def mark_sql(schema: str, store: str) -> str:
-    """Return the statement that marks a head, unless it has a mark. `schema` must be quoted.
+class RestartSql:
+    """The statements for one store.
 
-    If the server has started since an unmarked head was written, that counts as a failover.
-    The commit does not wait, because the next flush covers it before any later entry is read.
+    Args:
+        schema: The quoted name of the schema.
+        store: The name of the store.
+
+    Attributes:
+        marking: A WITH clause that marks an unmarked head. If the server has started since that
+            head was written, the start counts as a failover.
+        marked_epoch: For a query with that clause, the head's epoch if it had a mark already.
+        naming: Statements that give the mark its present name. They may be denied, or time out.
+        check: Statements that select the server's instance if only clean restarts have happened to
+            the head, and otherwise nothing. They may fail like `naming`.
     """
-    return _MARK.format(schema=schema, store=store)
 
+    def __init__(self, schema: str, store: str) -> None:
+        self._schema = schema
+        self._head = head = f"{schema}.quorate_head"
+        self._instance = instance = f"{schema}.quorate_instance()"
+        # A row that another transaction has copied must not be updated, or it would look intact.
+        self._own = own = f"store = '{store}' AND xmin::text::bigint = txid % 4294967296"
+        is_marked = "coalesce(timeline, '') LIKE 'run %'"
+        name = (
+            f"(SELECT 'run ' || {schema}.quorate_timeline() || '/' "
+            "|| (date_part('epoch', stats_reset) * 1000000)::bigint FROM pg_stat_archiver)"
+        )
+        # The commit does not wait for a standby, which may be down. The next flush does, before any
+        # later entry is read.
+        update = f"UPDATE {head} SET txid = txid_current(), timeline ="
+        locally = "RETURNING set_config('synchronous_commit', 'local', true)"
+        timeout = f"SET LOCAL statement_timeout = {STATISTICS_TIMEOUT_MS};"
+        self.marking = (
+            f"WITH marked AS ({update} {_UNNAMED} WHERE {own} AND NOT {is_marked} {locally}) "
+        )
+        self.marked_epoch = f"(SELECT epoch FROM {head} WHERE store = '{store}' AND {is_marked})"
+        self.naming = (
+            f"{timeout}{update} {name} "
+            f"WHERE {own} AND instance = {instance} AND timeline <> {name} {locally}"
+        )
+        # A standby that was made from the files of a stopped primary keeps that primary's
+        # statistics. It may lack any number of entries when it is started without a promotion.
+        self.check = (
+            f"{timeout}SELECT {instance} FROM {head} WHERE {own} AND instance <> {instance} "
+            f"AND pg_last_wal_replay_lsn() IS NULL AND timeline = {name}"
+        )
 
-def check_sql(schema: str, store: str) -> str:
-    """Return statements that select 'true' if only clean restarts have happened to a head."""
-    return _CHECK.format(schema=schema, store=store)
+    def resumption(self, change: Append, instance: str) -> str:
+        """Return statements that append an epoch change without a grace period.
 
-
-def resume_sql(schema: str, store: str, format: int, change: Append) -> str:
-    """Return statements that append an epoch change without a grace period, if `check_sql` holds.
-
-    A grace period that an earlier failover has begun continues.
-    """
-    values = {"entry": change.entry.hex(), "epoch": change.epoch, "next": change.new_epoch}
-    return _RESUME.format(schema=schema, store=store, format=format, **values)
+        A grace period that an earlier failover has begun continues. Nothing is appended unless the
+        server still is the `instance` that `check` has selected.
+        """
+        conditions = f"'{change.new_epoch}', NULL, NULL, NULL, '{{}}'"
+        return (
+            f"SELECT set_config('quorate.grace_until_ms', grace_until_ms::text, true), "
+            f"{self._schema}.quorate_append(store, {FORMAT}, '{change.epoch}', "
+            f"decode('{change.entry.hex()}', 'hex'), {conditions}) FROM {self._head} "
+            f"WHERE {self._own} AND {self._instance} = '{instance}';"
+            f"UPDATE {self._head} SET timeline = {_UNNAMED}, "
+            "grace_until_ms = current_setting('quorate.grace_until_ms')::bigint "
+            f"WHERE {self._own} AND txid = txid_current_if_assigned()"
+        )

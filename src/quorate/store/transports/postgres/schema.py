@@ -15,6 +15,13 @@ PRIVILEGES = "SELECT", "INSERT", "UPDATE", "DELETE"
 """What a role needs on each table."""
 NOTIFY_TIMEOUT_MS = 100
 """How long a commit with notifications waits for those of other sessions."""
+IS_WRITABLE = (
+    "(current_setting('transaction_read_only') = 'off' "
+    "AND set_config('default_transaction_read_only', NULL, true) = 'off')"
+)
+"""An expression that is false on a standby, and on a server that was made read-only. PgBouncer 1.26
+sets each session's default to what it was at the pool's first login, so NULL asks for the server's
+own."""
 
 _OBJECTS = """\
 -- CREATE SCHEMA IF NOT EXISTS would require the privilege to create one even if it exists.
@@ -89,7 +96,7 @@ $$;
 
 -- Identifies this database across restarts, but not across the promotion of a standby.
 -- NULL if the server denies that information. A backup of the server's files has the same value,
--- so clients replace it in the head row by the name of the server's present run.
+-- so clients replace it in the head row by a mark of their own.
 CREATE OR REPLACE FUNCTION {schema}.quorate_timeline() RETURNS text LANGUAGE plpgsql STABLE AS $$
 BEGIN
     RETURN (SELECT system_identifier FROM pg_control_system()) || '/'

@@ -17,7 +17,7 @@ from quorate.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.sql import Aborted, Outcome
 from quorate.sql.two_phase.commit import Commit
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
-from quorate.store.transports.postgres import connection
+from quorate.store.transports.postgres import connection, restarts, snapshots
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.prerequisites import program
 from support.recipes.object_faults import store_snapshot
@@ -63,9 +63,13 @@ def is_in_grace(url: str) -> bool:
             return True
 
 
-def is_failover_reported(url: str) -> bool:
+def findings(url: str) -> set[FindingCode]:
     survey = asyncio.run(survey_database(PostgresUrl.parse(url)))
-    return FindingCode.RECENT_FAILOVER in {it.code for it in diagnose_database(survey)}
+    return {finding.code for finding in diagnose_database(survey)}
+
+
+def is_failover_reported(url: str) -> bool:
+    return FindingCode.RECENT_FAILOVER in findings(url)
 
 
 @pytest.mark.parametrize("kind", ["base backup", "stopped server"])
@@ -91,11 +95,13 @@ def test_no_token_is_repeated_after_a_copy_of_the_files_is_started(
 
 
 def test_only_a_crash_begins_a_grace_period_and_no_restart_ends_one(server: Postgres) -> None:
-    """The second store's role may not read the statistics, which tell a crash from a shutdown."""
+    """The first store's role may not use DO. The second's may not read the statistics, which tell a
+    crash from a shutdown."""
     database, blind = server.create_role_database(), server.create_role_database()
     blind.sql("REVOKE SELECT ON pg_stat_archiver FROM PUBLIC")
     url = url_of(database)
     token = take_token(url)
+    database.sql("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC")
     take_token(url_of(blind))
     for _ in range(2):
         restart_cleanly(server)
@@ -113,6 +119,62 @@ def test_only_a_crash_begins_a_grace_period_and_no_restart_ends_one(server: Post
     assert is_in_grace(url)
     restart_cleanly(server)
     assert is_in_grace(url)
+
+
+def test_a_standby_that_is_started_without_a_promotion_has_a_grace_period(server: Postgres) -> None:
+    """It was made from the files of the stopped primary, so it has that primary's statistics."""
+    url = url_of(server.create_role_database())
+    take_token(url)
+    server.stop(signal.SIGINT)
+    server.run(["touch", "data/standby.signal"])
+    server.start()
+    server.stop(signal.SIGINT)
+    (server.directory / "data" / "standby.signal").unlink()
+    server.start()
+    assert is_in_grace(url)
+
+
+def test_a_snapshot_renews_the_mark_after_the_statistics_were_reset(
+    server: Postgres, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    database = server.create_role_database()
+    url, mark = url_of(database), "SELECT timeline FROM quorate.quorate_head"
+    take_token(url)
+    before = database.sql(mark)
+    database.sql("SELECT pg_stat_reset_shared('archiver')")
+    monkeypatch.setattr(snapshots, "SNAPSHOT_SLOTS", 4)
+    with Client(url, timeout=HANG_S) as client:
+        wait_until(lambda: client.put("x", "") and database.sql(mark) != before)
+    restart_cleanly(server)
+    assert not is_in_grace(url)
+
+
+def test_a_store_opens_although_the_statistics_do_not_respond(
+    server: Postgres, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A view that sleeps stands in for the stuck collector of PostgreSQL 13."""
+    database = server.create_role_database()
+    url = url_of(database)
+    take_token(url)
+    database.sql(
+        "CREATE VIEW public.pg_stat_archiver AS SELECT now() stats_reset FROM pg_sleep(600)",
+        "GRANT SELECT ON public.pg_stat_archiver TO PUBLIC",
+        f"ALTER DATABASE {database.name} SET search_path = public, pg_catalog",
+    )
+    monkeypatch.setattr(restarts, "STATISTICS_TIMEOUT_MS", 50)
+    restart_cleanly(server)
+    assert is_in_grace(url)
+    with Client(url, timeout=HANG_S) as client:
+        client.put("opens", "")
+
+
+def test_the_doctor_reports_a_table_that_a_crash_would_empty(postgres_server: Postgres) -> None:
+    database = postgres_server.create_role_database()
+    url = url_of(database)
+    take_token(url)
+    assert FindingCode.FSYNC_OFF not in findings(url)
+    database.sql("ALTER TABLE quorate.quorate_log SET UNLOGGED")
+    assert FindingCode.FSYNC_OFF in findings(url)
 
 
 def test_a_head_of_an_earlier_release_is_marked_for_the_programs_of_all_releases(
