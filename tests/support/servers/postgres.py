@@ -10,6 +10,7 @@ import psycopg
 
 from support.prerequisites import Missing, program
 from support.servers.ports import HOST
+from support.servers.process import ProcessFault
 from support.servers.server import Database, Server
 from support.servers.wire import Wire
 from support.waiting import HANG_S, wait_until
@@ -56,6 +57,23 @@ class Postgres(Server):
                 raise
             advice = "on Fedora: sudo dnf install postgresql-contrib"
             raise Missing(f"PostgreSQL lacks pg_stat_statements\n{advice}") from error
+
+    def crash_in_place(self) -> None:
+        """Kill one of its processes, as the OOM killer does, and wait until it has recovered.
+
+        The server ends all sessions and replays its WAL. But unlike after `restart`, it has not
+        started again, so it cannot be a restored backup, and a store sees no failover.
+        """
+
+        def wal_writer() -> list[tuple[Any, ...]]:
+            query = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'"
+            with contextlib.suppress(psycopg.OperationalError):
+                return Database(self, None).sql(query)
+            return []
+
+        before = wait_until(wal_writer)
+        ProcessFault.KILL.strike(before[0][0])
+        wait_until(lambda: wal_writer() not in ([], before))
 
     def create_role_database(self) -> Database:
         """A new, empty database in which `ROLE` may create schemas and tables. See `role_url`."""

@@ -14,7 +14,7 @@ from support.servers.etcd_proxies import GrpcProxy, Nginx
 from support.servers.footprint import bounded_footprint
 from support.servers.pgbouncer import PgBouncer
 from support.servers.postgres import Postgres, role_url
-from support.servers.process import Process, ProcessFault
+from support.servers.process import ProcessFault
 from support.system.conformance.backends import DIFFERENCES, Backend
 from support.waiting import HANG_S
 
@@ -58,9 +58,9 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
             yield Backend(where, differences, lambda: cluster.processes[cluster.leader()].pid)
 
 
-def _interrupt(server: Process, fault: ProcessFault) -> None:
+def _interrupt(server: Postgres, fault: ProcessFault) -> None:
     if fault is ProcessFault.KILL:
-        server.restart()
+        server.crash_in_place()  # a new start is a failover; see `campaigns.postgres.life`
     else:
         server.pause()
         time.sleep(PAUSES_S[fault])
