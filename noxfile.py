@@ -129,10 +129,13 @@ GUARDS = "tests/system/test_guards.py"
 UPGRADES = "tests/compatibility/test_upgrades.py tests/compatibility/test_keys.py"
 PACKAGE = "tests/meta/test_packages.py"
 FIRST_HOUR = "tests/meta/test_first_hour.py"
+POSTGRES_OLDEST = f"{ROOT}/build/postgres-oldest/bin"
+POSTGRES_NEWEST = f"{ROOT}/build/postgres-newest/bin"
 ON_POSTGRES = (
     f"{CONFORMANCE} tests/store/transports/postgres/live"
     " tests/store/transports/postgres/test_database.py tests/cli/service/test_postgres.py"
-    " -k 'postgres-calm or pgbouncer-calm or not conformance'"
+    " tests/sql/test_read_only_servers.py"
+    " -k 'postgres-calm or pgbouncer-calm or not (conformance or mysql)'"
 )
 
 MUTATED = {
@@ -287,14 +290,19 @@ NIGHTLY = {
     "postgres": Part(
         "the store on PostgreSQL: runs its oldest and its newest version",
         script("postgres-versions"),
-        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=f"{ROOT}/build/postgres-oldest/bin"),
-        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=f"{ROOT}/build/postgres-newest/bin"),
+        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=POSTGRES_OLDEST),
+        pytest(ON_POSTGRES, QUORATE_TEST_POSTGRES=POSTGRES_NEWEST),
         campaign("postgres.soak 600"),
     ),
     "postgres-faults": Part(
         "the store on PostgreSQL. ARGS: seconds",
-        campaign("postgres.faults [1200] SEED"),
-        campaign("postgres.promotions [900] SEED"),
+        campaign("postgres.faults [2100] SEED"),
+    ),
+    "postgres-life": Part(
+        "how the store, atomic commit or the outbox notices a failover. ARGS: seconds",
+        script("postgres-versions"),
+        campaign("postgres.life [600] SEED", QUORATE_TEST_POSTGRES=POSTGRES_OLDEST),
+        campaign("postgres.life [600] SEED", QUORATE_TEST_POSTGRES=POSTGRES_NEWEST),
     ),
     "floods": Part(
         "a listener, its limits, or what a connection keeps in memory. ARGS: seconds",

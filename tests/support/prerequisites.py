@@ -97,7 +97,10 @@ class Package:
         return _find_in(folders[0], name) if folders else None
 
 
-POSTGRES_PROGRAMS = ("postgres", "initdb", "pg_basebackup", "pg_dump", "pg_restore", "pg_isready")
+POSTGRES_PROGRAMS = (
+    *("postgres", "initdb", "pg_isready"),
+    *("pg_basebackup", "pg_rewind", "pg_dump", "pg_restore"),
+)
 GATE_PACKAGES = (
     Package(POSTGRES_PROGRAMS, "postgresql", "postgresql=15"),  # the version that CI has
     Package(("pgbouncer",), "pgbouncer"),

@@ -5,7 +5,8 @@ their own: some use the workload's registers, and others keep a ledger under a l
 one connects through PgBouncer.
 
 To run it: `PYTHONPATH=tests python -m campaigns.postgres.faults SECONDS [SEED]`. The seed
-decides the faults, but not their timing. `promotions` adds a synchronous standby.
+decides the faults, but not their timing. In the second half of the time, the server has a
+synchronous standby, and is also restarted and failed over.
 """
 
 import asyncio
@@ -58,7 +59,7 @@ class Site:
         urls = {"direct": self.url, "pooled": pooled}
         self.ledger = stack.enter_context(contextlib.closing(Ledger(directory / "ledger.db")))
         self.holders = {
-            name: stack.enter_context(self.ledger.process("work", url, name, TIMEOUT_S))
+            name: stack.enter_context(self.ledger.process(url, name, TIMEOUT_S))
             for name, url in urls.items()
         }
         self.writers = {
@@ -89,10 +90,12 @@ class Nemesis:
         self._site = site
         self._setting = setting
         self._draw = random.Random(seed)
+        # Each of these changes the epoch, which the checks of locks and leases do not allow for.
+        starts = self.server_kill, self.server_restart, self.promotion, self.promotion
         self._of_servers = (
-            *(self.server_kill, self.server_pause, self.server_restart),
+            *(self.server_crash, self.server_pause),
             *(self.sessions_ended, self.pooler_kill, self.pooler_pause),
-            *((self.promotion, self.promotion, self.standby_kill) if site.pair else ()),
+            *((*starts, self.standby_kill) if site.pair else ()),
         )
         self._of_clients = (
             self.writer_kill,
@@ -134,6 +137,11 @@ class Nemesis:
             await eventually(lambda: not stuck(), WAIT_MAX_S)
         except TimeoutError:
             raise Violated("progress", f"{stuck()} are stuck, although there is no fault") from None
+
+    @contextlib.asynccontextmanager
+    async def server_crash(self) -> AsyncIterator[None]:
+        await asyncio.to_thread(self._site.server.crash_in_place)
+        yield
 
     def server_kill(self) -> contextlib.AbstractAsyncContextManager[None]:
         return _killed(self._site.server)
@@ -253,5 +261,14 @@ def run(directory: Path, seconds: float, seed: int, *, has_standby: bool = False
     return counts
 
 
+def run_both(directory: Path, seconds: float, seed: int) -> Counter[str]:
+    """Run the test without a standby, and then with one."""
+    counts = Counter[str]()
+    for has_standby in False, True:
+        (folder := directory / f"standby-{has_standby}").mkdir()
+        counts |= run(folder, seconds / 2, seed, has_standby=has_standby)
+    return counts
+
+
 if __name__ == "__main__":
-    main(run)
+    main(run_both)

@@ -1,10 +1,9 @@
-"""Processes that number the rows of a ledger under a lock, and record when they held the lock.
+"""Workers that number the rows of a ledger under a lock, and record when they held the lock.
 
 The ledger is an SQLite file, so it loses nothing when PostgreSQL does. Times are those of the
 host's monotonic clock, which all processes share.
 """
 
-import contextlib
 import itertools
 import random
 import sqlite3
@@ -14,15 +13,14 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from quorate import Client, Fenced, Lock, ServiceError, create_fence, fence
+from quorate import Client, Lock, ServiceError, create_fence, fence
 from support.servers.process import Process
-from support.waiting import HANG_S, wait_until
+from support.waiting import HANG_S
 
 TABLES = """
 PRAGMA journal_mode = WAL;
 CREATE TABLE IF NOT EXISTS ledger (number INT, worker TEXT, token INT);
 CREATE TABLE IF NOT EXISTS holds (worker TEXT, token INT, began_s REAL, ended_s REAL);
-CREATE TABLE IF NOT EXISTS signals (name TEXT);
 """
 STEP_S = 0.05
 
@@ -59,27 +57,12 @@ class Ledger:
         """Close the file."""
         self._sql.close()
 
-    def process(
-        self, program: str, where: str, name: str, ttl_s: float, setup: str = ""
-    ) -> Process:
-        """A process for `work` or `linger`, which first runs the Python code `setup`."""
-        code = f"{setup}\nfrom {__name__} import main\nmain()"
-        words = [program, str(self.path), where, name, str(ttl_s)]
+    def process(self, where: str, name: str, ttl_s: float) -> Process:
+        """A process that calls `hold_once` again and again."""
+        code = f"from {__name__} import main\nmain()"
+        words = [str(self.path), where, name, str(ttl_s)]
         log = self.path.with_name(f"{self.path.stem}-{name}.log")
         return Process([sys.executable, "-c", code, *words], log, cwd=Path(__file__).parents[2])
-
-    def signal(self, name: str) -> None:
-        """Tell the other processes that something has happened."""
-        with self._sql:
-            self._sql.execute("INSERT INTO signals VALUES (?)", (name,))
-
-    def has_signal(self, name: str) -> bool:
-        """Whether `signal` has been called with this name."""
-        return bool(self._sql.execute("SELECT 1 FROM signals WHERE name = ?", (name,)).fetchall())
-
-    def wait_for(self, name: str) -> None:
-        """Wait for a signal."""
-        wait_until(lambda: self.has_signal(name))
 
     def holds(self) -> list[Hold]:
         """All holds, in the order of their beginnings."""
@@ -134,43 +117,22 @@ class Ledger:
             self._sql.execute("INSERT INTO ledger VALUES (?, ?, ?)", (number, worker, lock.token))
 
 
-def work(ledger: Ledger, client: Client, name: str, ttl_s: float) -> None:
-    """Take the lock again and again, and post a few rows each time."""
-    while True:
-        try:
-            with client.lock("ledger", ttl=ttl_s) as lock:
-                for _ in itertools.islice(ledger.while_held(lock, name), random.randint(2, 6)):
-                    number = ledger.next_number(lock)
-                    time.sleep(STEP_S)
-                    ledger.post(lock, number, name)
-        except ServiceError as error:
-            print(repr(error), flush=True)
+def hold_once(ledger: Ledger, client: Client, name: str, ttl_s: float) -> None:
+    """Take the lock, and post a few rows. Raises ServiceError."""
+    with client.lock("ledger", ttl=ttl_s) as lock:
+        for _ in itertools.islice(ledger.while_held(lock, name), random.randint(2, 6)):
+            number = ledger.next_number(lock)
             time.sleep(STEP_S)
-
-
-def linger(ledger: Ledger, client: Client, name: str, ttl_s: float) -> None:
-    """At one signal, take the lock and read the next number. At another, post that number without
-    a look at the lock."""
-    lock = client.lock("ledger", ttl=ttl_s)
-    ledger.signal(f"{name} is ready")
-    ledger.wait_for(f"{name} may begin")
-    lock.acquire()
-    number = ledger.next_number(lock)
-    steps = ledger.while_held(lock, name)
-    next(steps, None)
-    ledger.signal(f"{name} has read")
-    while not ledger.has_signal("post"):
-        next(steps, None)
-        time.sleep(STEP_S)
-    next(steps, None)
-    with contextlib.suppress(Fenced):
-        ledger.post(lock, number, name)
-    ledger.signal(f"{name} has posted")
-    time.sleep(HANG_S)
+            ledger.post(lock, number, name)
 
 
 def main() -> None:
     """Run the process that `Ledger.process` describes."""
-    program, path, where, name, ttl_s = sys.argv[1:]
-    client = Client(where, timeout=HANG_S)
-    {"work": work, "linger": linger}[program](Ledger(Path(path)), client, name, float(ttl_s))
+    path, where, name, ttl_s = sys.argv[1:]
+    ledger, client = Ledger(Path(path)), Client(where, timeout=HANG_S)
+    while True:
+        try:
+            hold_once(ledger, client, name, float(ttl_s))
+        except ServiceError as error:
+            print(repr(error), flush=True)
+            time.sleep(STEP_S)

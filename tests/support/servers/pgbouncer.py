@@ -29,16 +29,21 @@ class PgBouncer(Process):
 
     with Postgres() as server, PgBouncer(server) as pooler:
         url = role_url(server.create_role_database(), pooler.port)
+
+    With `server_port`, it connects to that port instead of the server's own.
     """
 
-    def __init__(self, server: Postgres, **settings: object) -> None:
+    def __init__(
+        self, server: Postgres, server_port: int | None = None, **settings: object
+    ) -> None:
         self.port = free_port(1)
         stem = server.directory / f"pgbouncer-{self.port}"
         users, config = stem.with_suffix(".users"), stem.with_suffix(".ini")
         chosen = {**SETTINGS, "listen_port": self.port, "auth_file": users, **settings}
         lines = "".join(f"{name} = {value}\n" for name, value in chosen.items())
         users.write_text(f'"{ROLE}" "{PASSWORD}"\n')
-        config.write_text(f"[databases]\n* = host={HOST} port={server.port}\n[pgbouncer]\n{lines}")
+        target = f"host={HOST} port={server_port or server.port}"
+        config.write_text(f"[databases]\n* = {target}\n[pgbouncer]\n{lines}")
         for file in (users, config):
             file.chmod(0o644)
         super().__init__(

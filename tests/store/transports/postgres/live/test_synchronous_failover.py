@@ -113,7 +113,7 @@ def test_a_crash_loses_a_write_only_without_the_flush() -> None:
 
 
 def test_the_history_is_linearizable_across_a_crash_and_a_promotion(tmp_path: Path) -> None:
-    """The short form of `campaigns.postgres.promotions`."""
+    """The short form of `campaigns.postgres.faults` with a standby."""
 
     async def strike(pair: SynchronousPair, setting: Setting) -> None:
         for fault in pair.primary.restart, pair.fail_over:
