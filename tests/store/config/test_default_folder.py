@@ -44,6 +44,10 @@ def create(root: Path, names: str) -> None:
         ("shop/jobs", "shop/.quorate/", "shop"),
         ("shop/jobs", "shop/.quorate/ shop/jobs/.quorate/", "shop/jobs"),
         ("shop/jobs", "shop/.quorate/ shop/jobs/pyproject.toml", "shop/jobs"),
+        ("shop/api", "shop/.git/ shop/.quorate/ shop/api/pyproject.toml", "shop"),
+        ("shop/api", "shop/.git/ shop/api/pyproject.toml", "shop/api"),
+        ("shop/api", "shop/.git/ shop/.quorate/ shop/api/.quorate/", "shop/api"),
+        ("shop/api", "shop/.git/ shop/.quorate/ shop/api/.git", "shop/api"),  # a submodule
         ("home/shop", "home/.quorate/ home/.git/", "home/shop"),
         ("home", "home/.quorate/", "home"),
         ("tmp/trial", "tmp/.quorate/", "tmp/trial"),
@@ -114,6 +118,9 @@ LAUNCHES = {
     "cron with a script in home": ("home", "app.py", "", "home"),
     "systemd": ("/", "{sell}", "", None),
     "systemd with a project in home": ("home", "-m uvicorn app:app", "", "home"),
+    "systemd with a src layout in home": ("home", "-m mill", "home/pyproject.toml", "home"),
+    "cron with a checkout in ~/src": ("home", "-m mill", "", None),
+    "cron beside a stray project in home": ("home", "{sell}", "home/pyproject.toml", None),
     "a child": ("home/shop", "jobs/sell.py subprocess jobs", "", "home/shop"),
     "a spawned child": ("home/shop", "jobs/sell.py spawn jobs", "", "home/shop"),
     "a spawned child that has left": ("elsewhere", "{sell} spawn ../other", "other/", None),
@@ -131,6 +138,8 @@ def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, lau
     programs = {
         "sell": ("home/shop/jobs/sell.py", PROGRAM),
         "app": ("home/app.py", PROGRAM),
+        "package": ("home/src/mill/__init__.py", ""),
+        "worker": ("home/src/mill/__main__.py", PROGRAM),
         "installed": ("home/shop/.venv/site-packages/shop/__main__.py", PROGRAM),
         "notebook": ("site-packages/ipykernel_launcher.py", NOTEBOOK),
     }
@@ -138,7 +147,7 @@ def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, lau
         create(root, path)
         (root / path).write_text(text)
     command = shlex.split(arguments.format(**{n: root / p for n, (p, _) in programs.items()}))
-    environment = {**os.environ, "PYTHONPATH": str(root / "home/shop")}
+    environment = {**os.environ, "PYTHONPATH": f"{root}/home/shop{os.pathsep}{root}/home/src"}
     if "container" in others:
         environment |= {"container": "heroku", "DYNO": "worker.1"}
     with contextlib.ExitStack() as stack:

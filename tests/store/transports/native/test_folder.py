@@ -20,6 +20,7 @@ from support.waiting import HANG_S, wait_until
         "connection",
         "web.quorate",
         "quorate.conf",
+        "quorate.env",
         "quorate-connection",
         "QUORATE_URL",
         "etc/quorate/production",
@@ -36,7 +37,16 @@ def test_a_missing_file_is_not_created_as_a_folder(
 
 @pytest.mark.parametrize(
     "path",
-    ["store", "store.db", "url-shortener", "etc/.quorate", "etc/a/b/store", "tokenizer", "v1.2"],
+    [
+        "store",
+        "store.db",
+        "url-shortener",
+        "etc/.quorate",
+        "etc/a/b/store",
+        "tokenizer",
+        "v1.2",
+        "test-env",
+    ],
 )
 def test_other_missing_paths_are_folders(path: str, tmp_path: Path) -> None:
     assert path in repr(AsyncClient(tmp_path / path))

@@ -26,7 +26,7 @@ FILES_OF_A_NEW_FOLDER = {
 }
 """What a folder may contain before its store is created."""
 FILE_NAME = re.compile(
-    r"(^|[\W_])(conn(ection)?|string|credentials?|secrets?|token|url|dsn|env|conf|cfg|ini|txt)$",
+    r"(^|[\W_])(conn(ection)?|string|credentials?|secrets?|token|url|dsn)$|\.(env|conf|cfg|ini|txt)$",
     re.IGNORECASE,
 )
 """Matches a name whose last word or extension is that of a file with a connection string."""
