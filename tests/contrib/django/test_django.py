@@ -331,6 +331,8 @@ def test_a_misspelled_setting_is_rejected(monkeypatch: pytest.MonkeyPatch) -> No
         ({"QUORATE_URL": "host1"}, '"ENDPOINTS": QUORATE_URL'),
         ({"QUORATE": {"ENDPOINTS": None}}, "ENDPOINTS.* is None"),
         ({"QUORATE": {"DATABASE": None}}, "DATABASE.* is None"),
+        ({"QUORATE": {"ENDPOINTS": None}, "DEBUG": True}, None),
+        ({"QUORATE": {"ENDPOINTS": "host1"}, "DEBUG": True}, "django import client"),
         ({"QUORATE": {"ENDPOINTS": "./.quorate", "DATABASE": None}}, None),
         ({"QUORATE": {"TIMEOUT": 9}, "QUORATE_URL": None, "QUORATE_LOCK": "mine"}, None),
     ],
@@ -339,7 +341,7 @@ def test_the_default_folder_is_rejected_if_the_settings_name_another_store(
     values: dict[str, object], message: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each machine would have a store of its own, and all would get the same lock."""
-    monkeypatch.setattr(conf, "settings", SimpleNamespace(**values))
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(**{"DEBUG": False} | values))
     with pytest.raises(UsageError, match=message) if message else contextlib.nullcontext():
         conf.reject_other_store(Path(".quorate").absolute())
 

@@ -101,7 +101,8 @@ def reject_other_store(default_folder: Path) -> None:
             "`from quorate.contrib.django import client`. If you want a second store, pass "
             f"{str(default_folder)!r} to the client"
         )
-    if keys := options.keys() & {"ENDPOINTS", "DATABASE"}:
+    # On a developer's machine, the variable is unset on purpose.
+    if not settings.DEBUG and (keys := options.keys() & {"ENDPOINTS", "DATABASE"}):
         raise UsageError(
             f'settings.QUORATE["{max(keys)}"] is None, perhaps because an environment variable is '
             f"not set; name the store, or remove the key to use the folder {default_folder}"
