@@ -51,7 +51,10 @@ def test_set_drops_a_whole_definition_only_on_request(quorate: Command, root: Cl
     assert "--read 'shop/*' --write 'shop/*'" in error
     quorate("role set shop --namespace shop")  # this includes the present permissions
     quorate("role set shop --read shop/*")  # and this evidently revokes some
+    quorate("role set shop --read shops/* --read shop/ --write *", code=BAD_ARGUMENTS)
+    quorate("role set shop --read *")  # a wider pattern loses nothing
     quorate("role set shop --lock deploy --replace")
+    quorate("role set shop --lock deploy")
     assert [(it.read, it.lock) for it in root.users.roles() if it.name == "shop"] == [
         ((), ("deploy",))
     ]
