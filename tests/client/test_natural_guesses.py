@@ -70,6 +70,40 @@ def test_a_body_that_would_run_later_is_rejected(client: Client) -> None:
         assert list(decorate(lambda *_: (n for n in [1, 2]))()) == [1, 2]
 
 
+@pytest.mark.parametrize("is_async", [False, True])
+def test_an_atomic_function_may_return_a_stream_that_does_not_use_its_transaction(
+    client: Client, is_async: bool
+) -> None:
+    """A stream that has the transaction would do its part of the work after the commit."""
+
+    def lines(rows: Any) -> Iterator[str]:
+        yield from rows
+
+    async def async_lines(rows: Any) -> Any:
+        yield rows
+
+    def export(t: Any, key: str, stream: Callable[..., Any], rows: Any) -> Any:
+        t.put(key, "exported")
+        return stream(rows or t)
+
+    async def export_async(t: Any, *args: Any) -> Any:
+        return export(t, *args)
+
+    async def call_async(*args: Any) -> Any:
+        async with AsyncClient(timeout=120) as other:
+            return await other.atomic(export_async)(*args)
+
+    def call(*args: Any) -> Any:
+        return asyncio.run(call_async(*args)) if is_async else client.atomic(export)(*args)
+
+    assert list(call("blocking", lines, ["a", "b"])) == ["a", "b"]
+    call("async", async_lines, ["a"])
+    for stream in lines, async_lines:
+        with pytest.raises(InvalidType, match="lines is a generator"):
+            call("half done", stream, None)
+    assert [item.key for item in client.range()] == [b"async", b"blocking"]
+
+
 def test_a_job_whose_body_never_runs_fails() -> None:
     """Otherwise each run, or each message of an outbox, would be recorded as done."""
 
@@ -120,7 +154,7 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
         ("fenced", fenced_statement),
         ("semaphore", async_statement),
     ]:
-        with pytest.warns(RuntimeWarning, match=name):
+        with pytest.warns(RuntimeWarning, match=f"`{name}` was called.*`with`.*where you need it"):
             mistake()
 
     with warnings.catch_warnings(record=True) as caught:

@@ -1,13 +1,13 @@
 """Idempotency keys, and the decorator that retries."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 from unittest import mock
 
 import pytest
 
-from quorate import UsageError
+from quorate import InvalidType, UsageError
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, InDoubt, Outcome
 from quorate.sql.two_phase.ids import key_id
 from quorate.sql.two_phase.retries import with_retries
@@ -94,6 +94,37 @@ def attempt(
     for end in transaction.__exit__, transaction.__aexit__:
         end.side_effect = error
     return transaction
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+@pytest.mark.parametrize("source", ["rows", "transaction", "connection"])
+def test_a_function_may_return_a_stream_that_uses_nothing_of_its_transaction(
+    source: str, is_async: bool
+) -> None:
+    """Any other stream would write after the commit, which has marked the key as done."""
+    transaction = attempt()
+    transaction.__exit__.return_value = transaction.__aexit__.return_value = False
+    transaction._enlisted = [connection := object()]
+    sources = {"rows": ["a"], "transaction": transaction, "connection": connection}
+
+    def lines(rows: Any) -> Iterator[str]:
+        yield from rows
+
+    def export(_: Any) -> Iterator[str]:
+        return lines(sources[source])
+
+    async def export_async(tx: Any) -> Iterator[str]:
+        return export(tx)
+
+    retrying = with_retries(
+        export_async if is_async else export, lambda **_: transaction, 1, 0, None
+    )
+    run = (lambda: asyncio.run(retrying())) if is_async else retrying
+    if source == "rows":
+        assert list(run()) == ["a"]
+    else:
+        with pytest.raises(InvalidType, match="lines is a generator"):
+            run()
 
 
 def call(*attempts: Any, key: str | None = "key", is_async: bool = False) -> Any:

@@ -223,6 +223,11 @@ def commit_of(transaction: GlobalTransaction) -> Commit | None:
     return transaction._commit
 
 
+def enlisted_in(transaction: GlobalTransaction) -> list[object]:
+    """Return the sessions, connections and participants that a transaction has enlisted."""
+    return transaction._enlisted
+
+
 def _error_to_raise(commit: Commit, failure: BaseException | None) -> BaseException | None:
     """Return the exception that leaving the block raises, or None if the transaction committed."""
     if commit.repeated:
