@@ -74,6 +74,17 @@ def test_a_failure_is_reported_until_the_task_succeeds(
     assert task.reasons() == []
 
 
+def test_a_failure_is_reported_only_if_its_run_began_after_the_installation(task: Task) -> None:
+    """A slow database delays the installation of a participant until after a run of recovery."""
+    task.start()
+    with task.threads.installing():
+        task.next_call(ParticipantError("not installed"))
+    task.next_call(ParticipantError("not installed"))  # this run began within the block
+    assert task.reasons() == []
+    task.next_call(ParticipantError("not installed"))
+    assert task.reasons() == [HealthReason.RECOVERY_FAILING]
+
+
 def test_the_failure_of_a_participant_is_not_blamed_on_a_database(task: Task) -> None:
     task.start()
     task.next_call(ParticipantError("unreachable"))

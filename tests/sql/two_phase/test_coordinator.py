@@ -51,6 +51,14 @@ def test_each_background_task_is_started_once_and_does_its_work(parts: Any, clie
     parts.StatusPublisher.publish.assert_awaited_once_with("status")
 
 
+def test_the_background_tasks_know_of_an_installation(parts: Any, client: Client) -> None:
+    coordinator = Coordinator(client, {})
+    parts.reset_mock()
+    coordinator.install()
+    steps = [name.rpartition(".")[2] for name, _, _ in parts.mock_calls]
+    assert steps == ["installing", "__enter__", "install", "__exit__"]
+
+
 def test_no_task_is_started_without_recover(parts: Any, client: Client) -> None:
     Coordinator(client, {}, recover=False)
     parts.BackgroundThreads.repeat.assert_not_called()

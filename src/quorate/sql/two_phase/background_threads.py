@@ -1,9 +1,11 @@
 """The threads in which a coordinator runs recovery and garbage collection."""
 
+import contextlib
 import logging
+import math
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from quorate._util.backoff import Backoff
 from quorate.sql.two_phase.errors import ParticipantError
@@ -32,6 +34,7 @@ class BackgroundThreads:
         self._threads: list[threading.Thread] = []
         self._first_runs: list[threading.Event] = []
         self._start_deadline = time.monotonic() + START_WAIT_S
+        self._installed_at = -math.inf
 
     def repeat(
         self, name: str, interval_s: float, step: Callable[[], object], *, is_quick: bool = False
@@ -70,6 +73,15 @@ class BackgroundThreads:
         self._threads.append(thread)
         thread.start()
 
+    @contextlib.contextmanager
+    def installing(self) -> Iterator[None]:
+        """Report no failure of a run that overlaps this block, which creates what it may miss."""
+        try:
+            self._installed_at = math.inf
+            yield
+        finally:
+            self._installed_at = time.monotonic()
+
     def wait_for_first_runs(self) -> None:
         """Wait until each task has run once, but at most until START_WAIT_S after the start."""
         for first_run in self._first_runs:
@@ -104,10 +116,11 @@ class BackgroundThreads:
             log.warning("%s failed, and is left to the next coordinator: %s", name, error)
 
     def _attempt(self, step: Callable[[], object], failure: HealthIndicator) -> None:
+        began_at = time.monotonic()
         try:
             step()
         except Exception as error:
-            if self._stopped.is_set():
+            if self._stopped.is_set() or began_at < self._installed_at:
                 return
             cause = f"failed and will be retried: {error}"
             if isinstance(error, ServiceError):
