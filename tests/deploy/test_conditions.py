@@ -166,7 +166,7 @@ def test_a_store_that_rejects_writes_is_reported(tmp_path: Path) -> None:
 
 
 def test_a_token_is_reported_during_its_last_thirty_days(tmp_path: Path) -> None:
-    """The replica warns about the token with 29 days, and so does the client that uses it."""
+    """The replica warns about the token with 29 days. Its client waits for the last third."""
     condition = 'quorate_condition{condition="token_expiry"}'
     file = tmp_path / "connection of web"
 
@@ -192,10 +192,13 @@ def test_a_token_is_reported_during_its_last_thirty_days(tmp_path: Path) -> None
             assert [id in str(list(diagnose_each_replica([it]))) for it in reports] == [True, False]
             async with AsyncClient(str(file), timeout=60) as web:
                 await web.users.whoami()
-                (problem,) = web.health().problems
-                assert (problem.reason, web.health().ok) == ("token_expiring", True)
-                await deploy(root, replica.connection_string, 31)
-                assert web.health().problems == root.health().problems == ()
+                assert web.health().problems == ()
+                with mock.patch("quorate.store.transports.native.cluster_pin.time") as clock:
+                    clock.time.return_value = time.time() + 20 * 86_400
+                    (problem,) = web.health().problems
+                    assert (problem.reason, web.health().ok) == ("token_expiring", True)
+                    await deploy(root, replica.connection_string, 31)
+                    assert web.health().problems == root.health().problems == ()
             await root.users.revoke_token(id)
             assert (await replica.metrics())[condition] == 0
 

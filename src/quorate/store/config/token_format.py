@@ -8,6 +8,7 @@ TOKEN_PREFIX = "qrt_"
 HASH_PATTERN = r"\A[0-9a-f]{64}\Z"
 WARNING_DAYS = 30
 """How long before the expiry of a token the doctor, the metrics and its clients warn."""
+_EXPIRING = re.compile(rf"{TOKEN_PREFIX}[0-9a-f]{{64}}([0-9a-f]{{0,11}})_([0-9]{{1,11}})")
 
 
 def with_expiry(token: str, expires: float | None) -> str:
@@ -18,10 +19,17 @@ def with_expiry(token: str, expires: float | None) -> str:
     return token if expires is None else f"{token}_{int(expires)}"
 
 
-def expiry_in(token: str) -> float | None:
-    """Return the time that `with_expiry` has appended to a token, if any."""
-    found = re.fullmatch(rf"{TOKEN_PREFIX}[0-9a-f]+_([0-9]{{1,11}})", token)
-    return None if found is None else float(found[1])
+def with_lifetime(token: str, ttl_s: float | None) -> str:
+    """Append a new token's lifetime in seconds, as digits that every release accepts in a token."""
+    return token if ttl_s is None else f"{token}{int(ttl_s):x}"
+
+
+def warning_for(token: str, now: float) -> str:
+    """Return the `expiry_warning` of a token, but "" before the last third of its lifetime."""
+    found = _EXPIRING.fullmatch(token)
+    if found is None or (found[1] and now < int(found[2]) - int(found[1], 16) / 3):
+        return ""
+    return expiry_warning(int(found[2]), now)
 
 
 def expiry_warning(expires: float | None, now: float) -> str:

@@ -6,7 +6,7 @@ import time
 from quorate.errors import UsageError
 from quorate.store.config.connection_string import NO_CREDENTIALS, Credentials
 from quorate.store.config.location import NativeWhere, resolve
-from quorate.store.config.token_format import expiry_in, expiry_warning
+from quorate.store.config.token_format import warning_for
 from quorate.store.transports.native.loss_notice import LossNotice
 from quorate.store.transports.native.member_addresses import MemberAddresses
 
@@ -55,8 +55,8 @@ class ClusterPin:
     def token_warning(self) -> str:
         """Return when the token expires, in words, if that is soon and no new token is ready."""
         now = time.time()
-        is_due = expiry_warning(expiry_in(self._credentials.token), now)
-        return is_due and expiry_warning(expiry_in(self.credentials().token), now)
+        is_due = warning_for(self._credentials.token, now)
+        return is_due and warning_for(self.credentials().token, now)
 
     def check(self, endpoint: str, cluster: str, generation: int = 0) -> None:
         """Raise WrongCluster unless the replica at `endpoint`, of `cluster`, may be used."""
