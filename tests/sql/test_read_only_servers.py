@@ -11,13 +11,13 @@ import psycopg
 import pytest
 
 import quorate
+from quorate._util.database_state import POSTGRES_IS_WRITABLE
 from quorate.sql import Coordinator, DatabaseUnsuitable, Outbox, create_outbox
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.sources import connector
 from quorate.sql.two_phase import check_database, requirements
 from quorate.sql.two_phase.databases import Database as OwnConnection
 from quorate.sql.two_phase.ids import TransactionId
-from quorate.store.transports.postgres.schema import IS_WRITABLE
 from support.servers.mariadb import MariaDB
 from support.servers.marks import database_cases
 from support.servers.mysql import MySQL
@@ -190,5 +190,5 @@ def test_a_setting_of_the_session_does_not_hide_that_the_server_is_read_only(
     make_read_only(database)
     with database.connect(autocommit=True) as connection:
         connection.execute("SET default_transaction_read_only = off")
-        assert connection.execute(f"SELECT {IS_WRITABLE}").fetchall() == [(False,)]
+        assert connection.execute(f"SELECT {POSTGRES_IS_WRITABLE}").fetchall() == [(False,)]
         assert connection.execute("SHOW transaction_read_only").fetchall() == [("off",)]

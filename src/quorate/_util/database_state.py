@@ -1,9 +1,17 @@
-"""Reads the state of a database connection from its driver, without sending anything."""
+"""Tells the state of a database connection, mostly from its driver, without sending anything."""
 
 from typing import Any
 
 MYSQL_IN_TRANSACTION = 1
 """The flag in PyMySQL's `server_status` that is set while a transaction is open."""
+
+POSTGRES_IS_WRITABLE = (
+    "(current_setting('transaction_read_only') = 'off' "
+    "AND set_config('default_transaction_read_only', NULL, true) = 'off')"
+)
+"""An expression that is false on a standby, and on a server that was made read-only. PgBouncer 1.26
+sets each session's default to what it was at the pool's first login, so NULL asks for the server's
+own."""
 
 
 def has_open_transaction(connection: Any) -> bool | None:

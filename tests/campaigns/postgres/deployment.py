@@ -247,10 +247,12 @@ class Deployment:
             wire.cut_all()
         (strike or self.primary.kill)()
         yield
-        self.observer.after_loss()
-        self._point_addresses()
-        for wire in self._wires:
-            wire.repair()
+        try:
+            self.observer.after_loss()
+        finally:  # after a violation, the programs must still be able to end their steps
+            self._point_addresses()
+            for wire in self._wires:
+                wire.repair()
 
     def _start_files(self, files: Path, delay_s: float = 0, **settings: object) -> None:
         with self._disaster():

@@ -15,13 +15,6 @@ PRIVILEGES = "SELECT", "INSERT", "UPDATE", "DELETE"
 """What a role needs on each table."""
 NOTIFY_TIMEOUT_MS = 100
 """How long a commit with notifications waits for those of other sessions."""
-IS_WRITABLE = (
-    "(current_setting('transaction_read_only') = 'off' "
-    "AND set_config('default_transaction_read_only', NULL, true) = 'off')"
-)
-"""An expression that is false on a standby, and on a server that was made read-only. PgBouncer 1.26
-sets each session's default to what it was at the pool's first login, so NULL asks for the server's
-own."""
 
 _OBJECTS = """\
 -- CREATE SCHEMA IF NOT EXISTS would require the privilege to create one even if it exists.
