@@ -58,6 +58,11 @@ def test_the_background_tasks_know_of_an_installation(parts: Any, client: Client
     steps = [name.rpartition(".")[2] for name, _, _ in parts.mock_calls]
     assert steps == ["installing", "__enter__", "install", "__exit__"]
 
+    parts.reset_mock()
+    asyncio.run(coordinator.__aenter__())  # this wait delays an installation within the block
+    steps = [name.rpartition(".")[2] for name, _, _ in parts.mock_calls]
+    assert steps == ["installing", "__enter__", "wait_for_first_runs", "__exit__"]
+
 
 def test_no_task_is_started_without_recover(parts: Any, client: Client) -> None:
     Coordinator(client, {}, recover=False)
