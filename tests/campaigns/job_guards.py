@@ -77,13 +77,13 @@ GUARDS = {
         (JobState, "_skip", nothing), "outcome", seed=1
     ),
     "a call that completes in the grace period is not repeated": by_seed(
-        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=26
+        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=110
     ),
     "all attempts have one id": by_seed(
         (DueRun, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
-        (LockHold, "interruption", always(lambda hold: None)), "done", seed=27
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=34
     ),
     "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3
@@ -92,19 +92,19 @@ GUARDS = {
         (DueRun, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=1
     ),
     "as many times are made up for as `catch_up` says": by_seed(
-        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=13
+        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=17
     ),
     "a run that is too late is skipped": by_seed(
-        (JobState, "skip_late_runs", nothing), "punctual", seed=1
+        (JobState, "skip_late_runs", nothing), "punctual", seed=4
     ),
     "all workers use one lock": by_seed(
-        (spec, "LockSpec", locks_its_host), "exclusion", seed=43
+        (spec, "LockSpec", locks_its_host), "exclusion", seed=68
     ),
     "a worker that stops releases the lock": by_seed(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
     ),
     "a paused job starts no scheduled run": by_seed(
-        (JobState, "set_paused", nothing), "pause", seed=3
+        (JobState, "set_paused", nothing), "pause", seed=7
     ),
     "a trigger queues a run": by_seed(
         (JobState, "trigger", nothing), "trigger"
