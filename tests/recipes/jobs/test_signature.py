@@ -76,12 +76,13 @@ DECORATORS: dict[str, Callable[[AsyncClient], Any]] = {
     ("kind", "function", "name"),
     [
         ("sharded", lambda shard: None, "shard"),
+        ("sharded", lambda shards: None, "shards"),
         ("sharded", lambda shard_id: None, "shard_id"),
         ("sharded", lambda run, shard=0: None, "shard"),
         ("sharded", lambda run, *, num_shards=16: None, "num_shards"),
         ("scheduled", lambda scheduled: None, "scheduled"),
-        ("scheduled", lambda attempt=1: None, "attempt"),
-        ("scheduled", lambda run, last_success=None: None, "last_success"),
+        ("scheduled", lambda attempt: None, "attempt"),
+        ("scheduled", lambda last_success: None, "last_success"),
         ("singleton", lambda should_stop: None, "should_stop"),
     ],
 )
@@ -98,13 +99,16 @@ def test_a_parameter_that_is_named_after_a_value_of_the_run_is_rejected(
         ("sharded", annotated_shard),
         ("sharded", lambda shard_run, shard_size=100, attempt=1: None),
         ("sharded", functools.partial(lambda run, shards: None, shards=4)),
+        ("sharded", lambda run, shards=4: None),
         ("scheduled", lambda context, shard=3: None),
+        ("scheduled", lambda attempt=1: None),
+        ("scheduled", lambda scheduled=True: None),
     ],
 )
 def test_a_name_that_promises_nothing_else_is_accepted(
     kind: str, function: Callable[..., object]
 ) -> None:
-    """The annotation or `partial` says what the parameter gets, or the job has no such value."""
+    """An annotation, `partial` or a right default gives the value, or the job has no such value."""
     assert DECORATORS[kind](AsyncClient("127.0.0.1:1"))(function) is function
 
 
