@@ -5,7 +5,7 @@ import os
 import pytest
 
 from quorate.recipes.locks import shared_keys
-from quorate.recipes.locks.shared_keys import CommandFile, HeldKey, KeyUsers, holds_of_commands
+from quorate.recipes.locks.shared_keys import HeldKey, KeyUsers, holds_of_commands
 
 KEY = HeldKey("catalog", b"queue/7", 7, 10.0, 1.0, 1, 99, 3)
 OUTER, INNER = object(), object()
@@ -17,7 +17,7 @@ def command(tmp_path, monkeypatch):
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     monkeypatch.setenv(shared_keys.VARIABLE, str(tmp_path / "of a command that has ended"))
     users = KeyUsers(OUTER)
-    monkeypatch.setenv(*CommandFile(KEY, users).environment.popitem())
+    monkeypatch.setenv(*shared_keys.environment_with(users.file_for(KEY).path).popitem())
     (hold,) = holds_of_commands.__wrapped__()["catalog"]
     return users, hold
 

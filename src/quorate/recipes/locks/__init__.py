@@ -4,6 +4,7 @@
 | --- | --- |
 | `lock_queue` | the FIFO queue of leased keys behind every lock and semaphore |
 | `queue_limits` | what the readers of one client know about the limits in a queue |
+| `ancestors` | lets a process find the key of a reader that has started it |
 | `shared_keys` | lets a nested reader use the key of the holder around it |
 | `lock_ownership` | which thread or task owns which acquisition |
 | `lock_state` | reads and follows the holder and its published value |

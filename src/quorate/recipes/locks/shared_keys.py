@@ -5,8 +5,9 @@ of its own, the task would wait for the writer, the writer for the reader, and t
 task. So the task renews the lease of the reader's key too, and **the last user of a key revokes its
 lease.** A nested reader that outlives its holder thus still keeps writers out.
 
-The users within a process are a set. The processes that `quorate lock` starts also hold a shared
-file lock each, which the system releases if one of them is killed.
+The users within a process are a set. Processes that share a key also hold a shared file lock each,
+which the system releases if one of them is killed. They learn of the file from `quorate lock`, or
+as `ancestors` describes.
 """
 
 import contextlib
@@ -25,6 +26,8 @@ from quorate.errors import BadMessage
 VARIABLE = "QUORATE_HELD_LOCKS"
 """The environment variable that lists the files of the `quorate lock` commands around a process."""
 FILE_BYTES_MAX = 1 << 16
+SHARED = 2**31 - 1
+"""The `permits` of a shared lock, which is the highest limit that a request can hold."""
 
 
 class HeldKey(msgspec.Struct, frozen=True):
@@ -60,12 +63,19 @@ class KeyUsers:
 
     def __init__(self, first: object, leave_file: Callable[[], bool] = lambda: True) -> None:
         self.leave_file = leave_file
+        self._file: CommandFile | None = None
         self._ids = {id(first)}
         self._is_open = [True]  # a list, because only one of two threads can pop its item
 
     def add(self, user: object) -> None:
         """Add a user. It may rely on the key only if an earlier user still holds it afterwards."""
         self._ids.add(id(user))
+
+    def file_for(self, key: HeldKey) -> CommandFile:
+        """Return the file for other processes. Only the holder that created the key may ask."""
+        # With two files, the last user of one would revoke the lease under those of the other.
+        self._file = self._file or CommandFile(key, self)
+        return self._file
 
     def leave(self, user: object) -> bool:
         """Remove a user, and return whether it must revoke the key's lease."""
@@ -96,31 +106,29 @@ class OuterHold(Protocol):
 
 
 class CommandFile:
-    """The file through which `quorate lock` shares its key with the command that it runs.
+    """The file through which a holder shares its key with the processes that it starts.
 
     Attributes:
-        environment: The variables that the command needs.
+        path: Where the file is.
     """
 
     def __init__(self, key: HeldKey, users: KeyUsers) -> None:
-        self._descriptor, self._path = tempfile.mkstemp(prefix="quorate-lock-")
+        self._descriptor, self.path = tempfile.mkstemp(prefix="quorate-lock-")
         files.write_at(self._descriptor, msgspec.json.encode(key), 0)
         file_locks.try_lock(self._descriptor, shared=True)
         users.leave_file = self._leave
-        paths = filter(None, (os.environ.get(VARIABLE), self._path))
-        self.environment = {VARIABLE: os.pathsep.join(paths)}
 
     def _leave(self) -> bool:
         # A process that has already opened the file must not begin to rely on a revoked lease.
         os.ftruncate(self._descriptor, 0)
         is_last = _leave(self._descriptor)
         with contextlib.suppress(OSError):
-            os.unlink(self._path)
+            os.unlink(self.path)
         return is_last
 
 
-class _CommandHold(msgspec.Struct, frozen=True):
-    """The acquisition of a `quorate lock` that has started this process, directly or not."""
+class FileHold(msgspec.Struct, frozen=True):
+    """The acquisition of a process that has started this one, directly or not."""
 
     path: str
     held_key: HeldKey
@@ -153,13 +161,26 @@ def _leave(descriptor: int) -> bool:
         os.close(descriptor)
 
 
+def environment_with(path: str) -> dict[str, str]:
+    """Return the variables with which a command finds a `CommandFile`."""
+    return {VARIABLE: os.pathsep.join(filter(None, (os.environ.get(VARIABLE), path)))}
+
+
 @functools.cache
 def holds_of_commands() -> dict[str, list[OuterHold]]:
     """Return the acquisitions of the `quorate lock` commands around this process, by name."""
     holds: dict[str, list[OuterHold]] = {}
     for path in filter(None, os.environ.get(VARIABLE, "").split(os.pathsep)):
-        # The command may have ended, or this process may run as another user or in a container.
-        with contextlib.suppress(OSError, BadMessage), open(path, "rb") as file:
-            key: HeldKey = decode_json(file.read(FILE_BYTES_MAX), HeldKey)
-            holds.setdefault(key.name, []).append(_CommandHold(path, key))
+        if (hold := hold_in_file(path)) is not None:
+            holds.setdefault(hold.held_key.name, []).append(hold)
     return holds
+
+
+def hold_in_file(path: str) -> FileHold | None:
+    """Return the acquisition that a `CommandFile` offers, if this process can read it."""
+    # The holder may have ended, or this process may run as another user or in a container.
+    with contextlib.suppress(OSError, BadMessage):
+        if os.path.isfile(path):
+            with open(path, "rb") as file:
+                return FileHold(path, decode_json(file.read(FILE_BYTES_MAX), HeldKey))
+    return None
