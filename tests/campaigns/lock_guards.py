@@ -37,12 +37,12 @@ GUARDS = {
         (Committer, "_fail_fenced_calls", fails_all_calls), fenced_writes, promise="outcome"
     ),
     "a contender obeys the limits of those ahead": Guard(
-        (QueueLimits, "_nearest_before", replaced_by(lambda *_: None)),
+        (QueueLimits, "_scan", replaced_by(lambda *_: (None, 0))),
         readers_and_writers,
         promise="limit",
     ),
     "a contender reads back to a key that is known or clear": Guard(
-        (queue_limits, "_is_clear", replaced_by(lambda _: True)),
+        (queue_limits, "_clear_after", replaced_by(lambda _: 0)),
         readers_and_writers,
         promise="limit",
     ),

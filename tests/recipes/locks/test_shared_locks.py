@@ -179,6 +179,10 @@ CROWDS = {
     "a client each": lambda _, many, n: [
         hold_for(reader_of(many()), n / 50, after_s=i / 50) for i in range(n)
     ],
+    "a client each, behind a writer": lambda one, many, n: [
+        hold_for(one.lock("catalog"), 1 + n / 50),
+        *(hold_for(reader_of(many()), 1, after_s=0.5 + i / 50) for i in range(n)),
+    ],
 }
 
 
@@ -201,7 +205,7 @@ async def test_a_contender_reads_as_many_keys_in_any_crowd(world: World, crowd: 
     async with contextlib.AsyncExitStack() as stack:
         stack.enter_context(mock.patch.object(ClientCore, "read_queue", counted))
         # Across clients, the second page of 72 keys must be full in both crowds.
-        for size in (150, 450) if crowd == "a client each" else (40, 200):
+        for size in (150, 450) if crowd.startswith("a client each") else (40, 200):
             keys.append(0)
             await asyncio.gather(*CROWDS[crowd](new_client(), new_client, size))
             keys[-1] /= size

@@ -2,53 +2,72 @@
 
 The store counts the keys ahead of a contender, but does not interpret their limits. If each of *n*
 readers read them all, the crowd would cost *n*². Keys join a queue only at its end, and their
-limits never fall. So the contenders of one client pool what they have read, and each reads only as
-far back as the keys that another has seen. For those of other clients, a holder that had to read
-far marks its key as *clear:* no key ahead of it has a lower limit, so nobody need read past it.
+limits never fall. So **a span of revisions that has no stricter key is *clear* forever,** and
+nobody need read it again. The contenders of one client pool the clear spans that they have found.
+For those of other clients, a contender that had to read far writes its span into its own key.
 """
 
 import asyncio
 import bisect
+import contextlib
 from collections.abc import Awaitable, Callable, Hashable
-from operator import attrgetter
+from operator import itemgetter
 from weakref import WeakValueDictionary
 
 import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
+from quorate.store.api.errors import LockLost
 from quorate.store.api.items import Item
 from quorate.store.api.results import RangeResult
 
 FIRST_PAGE = 9
 """How many keys a contender reads at first, including its own."""
 GROWTH = 8
-"""By which factor each further page is longer."""
-WHOLE_QUEUE = 2**32
+"""By which factor a page is longer than the one before, if that has led to no clear span."""
 
 type Read = Callable[[int, int], Awaitable[RangeResult]]
-"""Reads a number of keys, newest first, beginning with the one that was created at a revision."""
-
-_created = attrgetter("create_revision")
+"""Reads a number of keys, newest first, among those that were created up to a revision."""
 
 
 class _Mark(msgspec.Struct):
-    """The part of a holder's JSON that says whether its key is clear."""
+    """The part of a contender's JSON that says where the clear span ahead of its key begins."""
 
-    is_clear: bool = False
-
-
-def marked_clear(holder_json: bytes) -> bytes:
-    """Add the mark of a clear key to the JSON that describes a holder."""
-    return msgspec.json.encode(msgspec.json.decode(holder_json) | {"is_clear": True})
+    clear_after: int | None = None
 
 
-def _is_clear(item: Item) -> bool:
+def marked_clear(holder_json: bytes, nearest: Item | None) -> bytes:
+    """Note in a contender's JSON that no stricter key is between `nearest` and its own."""
+    after = 0 if nearest is None else nearest.create_revision
+    return msgspec.json.encode(msgspec.json.decode(holder_json) | {"clear_after": after})
+
+
+def _clear_after(item: Item) -> int:
+    """Return the latest revision at which a key ahead of this one may have a lower limit."""
+    before = item.create_revision - 1
     try:
         mark: _Mark = decode_json(item.value, _Mark)
     except BadMessage:
-        return False
-    return mark.is_clear
+        return before
+    return before if mark.clear_after is None else min(mark.clear_after, before)
+
+
+class _ClearSpans:
+    """Disjoint spans of one store's revisions, each without its start and with its end."""
+
+    def __init__(self, store_id: int) -> None:
+        self.store_id = store_id
+        self._spans: list[tuple[int, int]] = []  # oldest first
+
+    def add(self, start: int, end: int) -> int:
+        """Add a span, and return its start after merging it with those that it touches."""
+        first = bisect.bisect_left(self._spans, start, key=itemgetter(1))
+        last = bisect.bisect_right(self._spans, end, key=itemgetter(0))
+        if first < last:
+            start, end = min(start, self._spans[first][0]), max(end, self._spans[last - 1][1])
+        self._spans[first:last] = [(start, end)]
+        return start
 
 
 class QueueLimits:
@@ -56,9 +75,7 @@ class QueueLimits:
 
     def __init__(self, is_stricter: Callable[[Item], bool]) -> None:
         self._is_stricter = is_stricter
-        self._store_id = 0
-        self._known_through = 0  # a revision; each stricter key up to here is in `_stricter`
-        self._stricter: list[Item] = []  # oldest first; some may be gone
+        self._clear = _ClearSpans(0)
         self._reading = asyncio.Lock()  # otherwise a crowd would read one long page many times
 
     @classmethod
@@ -80,45 +97,40 @@ class QueueLimits:
         Args:
             read: Reads the queue.
             page: The result of `first_page`, which must have the contender's own key.
+
+        Raises:
+            LockLost: If the store is replaced meanwhile.
         """
-        revision = page.items[0].create_revision
-        async with self._reading:
-            count = FIRST_PAGE
-            while not self._learn(page, count, revision):
-                count *= GROWTH
-                page = await read(count, revision)
-            nearest = self._nearest_before(revision)
-        # A key that another contender has seen may have gone since.
-        while nearest is not None and nearest not in page.items:
-            page = await read(1, nearest.create_revision)
-            if nearest in page.items:
-                break
-            async with self._reading:
-                # So may many others, as after a wait behind a line of writers. Read all of them.
-                if self._known_through < revision or nearest is self._nearest_before(revision):
-                    page = await read(WHOLE_QUEUE, revision)
-                    self._learn(page, WHOLE_QUEUE, revision)
-                nearest = self._nearest_before(revision)
-        return nearest, count > FIRST_PAGE
+        if page.store_id != self._clear.store_id:  # a restored store may have keys that were gone
+            self._clear = _ClearSpans(page.store_id)
+        clear, revision = self._clear, page.items[0].create_revision
+        count, reads = FIRST_PAGE, 1
+        async with contextlib.AsyncExitStack() as stack:
+            while True:
+                nearest, start = self._scan(page, count)
+                start = clear.add(start, revision)
+                if nearest is not None or start <= 0:
+                    return nearest, count > FIRST_PAGE or reads > 2
+                # A known span begins at a stricter key, so a short page is usually enough there.
+                if start == page.items[-1].create_revision - 1:
+                    if count == FIRST_PAGE:
+                        await stack.enter_async_context(self._reading)
+                        if clear.add(start, revision) < start:  # another has read on meanwhile
+                            await stack.aclose()
+                            continue
+                    count *= GROWTH
+                page, reads = await read(count, start), reads + 1
+                # A restored store may have a writer in a span that was clear in the former one.
+                if page.store_id != clear.store_id:
+                    raise LockLost("the store was replaced")
 
-    def _nearest_before(self, revision: int) -> Item | None:
-        index = bisect.bisect_left(self._stricter, revision, key=_created)
-        return self._stricter[index - 1] if index else None
-
-    def _learn(self, page: RangeResult, count: int, revision: int) -> bool:
-        """Merge the result of `read`. Returns False if unknown keys may be ahead of the page."""
-        if page.store_id != self._store_id:  # a restored store may have keys that were gone
-            self._store_id, self._known_through, self._stricter = page.store_id, 0, []
-        oldest = page.items[-1].create_revision if len(page.items) == count else 0
-        if oldest > self._known_through:
-            if not any(_is_clear(item) and not self._is_stricter(item) for item in page.items):
-                return False
-            oldest = 0
-        start = bisect.bisect_left(self._stricter, oldest, key=_created)
-        end = bisect.bisect_right(self._stricter, revision, key=_created)
-        self._stricter[start:end] = filter(self._is_stricter, reversed(page.items))
-        self._known_through = max(self._known_through, revision)
-        return True
+    def _scan(self, page: RangeResult, count: int) -> tuple[Item | None, int]:
+        """Return the first stricter key of a page, if any, and the start of the span behind it."""
+        for item in page.items:
+            if self._is_stricter(item):
+                return item, item.create_revision
+        # A key that is not stricter has at least this limit, so its span is clear for this one too.
+        return None, min(map(_clear_after, page.items)) if len(page.items) == count else 0
 
 
 _all = WeakValueDictionary[Hashable, QueueLimits]()
