@@ -47,3 +47,10 @@ def test_a_process_that_arrives_while_the_command_ends_does_not_rely_on_its_key(
     late = hold.users_with(INNER)
     assert not hold.held
     late.leave(INNER)
+
+
+def test_a_holder_that_is_asked_again_waits_for_the_users_of_its_first_offer(command):
+    users, hold = command
+    inner = hold.users_with(INNER)
+    assert users.file_for(KEY).path == hold.path
+    assert [users.leave(OUTER), inner.leave(INNER)] == [False, True]
