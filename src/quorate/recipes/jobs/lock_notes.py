@@ -39,7 +39,7 @@ async def annotate(signal: StopSignal, **fields: object) -> None:
     """
     holder, lease = signal.contender, signal.contender.lease
     assert lease is not None
-    lease.value = msgspec.json.encode(msgspec.json.decode(lease.value) | fields)
+    lease.value = msgspec.json.encode(decode_json(lease.value, dict) | fields)
 
     def current_value() -> bytes:
         published = signal.published

@@ -54,7 +54,7 @@ def _value_of(item: Item) -> _Value:
 
 
 def _with_fields(item: Item, **fields: object) -> Txn:
-    value = msgspec.json.encode(msgspec.json.decode(item.value) | fields)
+    value = msgspec.json.encode(decode_json(item.value, dict) | fields)
     return replace_leased_value(item.key, item.lease, value)
 
 

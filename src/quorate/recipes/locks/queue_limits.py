@@ -40,7 +40,7 @@ class _Mark(msgspec.Struct):
 def marked_clear(holder_json: bytes, nearest: Item | None) -> bytes:
     """Note in a contender's JSON that no stricter key is between `nearest` and its own."""
     after = 0 if nearest is None else nearest.create_revision
-    return msgspec.json.encode(msgspec.json.decode(holder_json) | {"clear_after": after})
+    return msgspec.json.encode(decode_json(holder_json, dict) | {"clear_after": after})
 
 
 def _clear_after(item: Item) -> int:

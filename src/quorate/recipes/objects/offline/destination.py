@@ -4,10 +4,10 @@ from pathlib import Path
 
 import msgspec
 
-from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.decoding import decode_json
 from quorate._util.files import explain_os_errors, read_file, write_file
 from quorate._util.sizes import format_count
-from quorate.errors import StorageError, UsageError
+from quorate.errors import BadMessage, StorageError, UsageError
 
 DESTINATION_FILE = "calls.destination"
 
@@ -29,8 +29,8 @@ class Destination:
         self._ids: dict[str, int] = {}
         try:
             if self._file.exists():
-                self._ids = msgspec.json.decode(read_file(self._file), type=dict[str, int])
-        except DECODE_ERRORS as error:
+                self._ids = decode_json(read_file(self._file), dict[str, int])
+        except BadMessage as error:
             raise StorageError(
                 f"{self._file} is damaged ({error}); delete it, and connect to the right store"
             ) from None
