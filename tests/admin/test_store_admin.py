@@ -7,10 +7,10 @@ from unittest import mock
 import pytest
 
 from quorate import IncompatibleVersion, OutcomeUnknown, Unavailable
+from quorate.admin import store_admin
 from quorate.admin.store_admin import RETRY_S, PbftAdmin, PostgresAdmin
 from quorate.store.api.results import WriteResult
 from quorate.store.api.store_format import FORMAT
-from quorate.store.transports.postgres import admin
 from quorate.store.transports.replica_status import ReplicaStatus
 from support.store.newer_formats import NEWER, REPLICAS
 from support.virtual_time import in_virtual_time
@@ -49,8 +49,9 @@ async def test_pbft_waits_for_a_missing_announcement_until_the_timeout(has_time:
 @in_virtual_time
 async def test_on_postgresql_the_command_is_not_sent_while_an_older_program_runs() -> None:
     target = store_with(WriteResult(True))
+    exclude = mock.AsyncMock(side_effect=IncompatibleVersion("old"))
     with (
-        mock.patch.object(admin, "exclude_older_programs", side_effect=IncompatibleVersion("old")),
+        mock.patch.object(store_admin, "exclude_older_programs", exclude),
         pytest.raises(IncompatibleVersion),
     ):
         await PostgresAdmin(target).raise_format(NEWER, 5)
@@ -59,5 +60,8 @@ async def test_on_postgresql_the_command_is_not_sent_while_an_older_program_runs
 
 @in_virtual_time
 async def test_a_failure_after_older_programs_were_excluded_has_an_unknown_outcome() -> None:
-    with mock.patch.object(admin, "exclude_older_programs"), pytest.raises(OutcomeUnknown):
+    with (
+        mock.patch.object(store_admin, "exclude_older_programs", mock.AsyncMock()),
+        pytest.raises(OutcomeUnknown),
+    ):
         await PostgresAdmin(store_with(Unavailable("down"))).raise_format(NEWER, 5)

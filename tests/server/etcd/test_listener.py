@@ -15,7 +15,6 @@ from quorate import LocalCluster
 from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.server.etcd import api
 from quorate.server.metrics import registry_of
 from quorate.server.replica import Server, load_tls
 from quorate.store.config.certificates import Authority
@@ -105,7 +104,7 @@ def test_over_tls_both_protocols_name_the_certificate_and_are_counted(
 
     async def main() -> None:
         scripted = ScriptedApi()
-        monkeypatch.setattr(api, "EtcdApi", lambda *_: scripted)
+        monkeypatch.setattr("quorate.server.replica.EtcdApi", lambda *_: scripted)
         server = Server(config, mock.Mock())
         await server.start()
         client = await GrpcClient.connect(address, ssl=context("h2"))
