@@ -62,6 +62,9 @@ class Observer(Protocol):
     def idle_relays(self) -> contextlib.AbstractContextManager[None]:
         """Within this block, the outboxes are empty."""
 
+    def await_new_sessions(self) -> None:
+        """Return once the coordinators have replaced the connections that were just cut."""
+
     def after_dump(self) -> None:
         """The databases are those of dumps, each from another moment."""
 
@@ -141,9 +144,7 @@ class Deployment:
         for wire in self._name, self._behind_pooler:
             wire.server_port = standby.port
             wire.cut_all()
-        visits = "SELECT numbackends FROM pg_stat_database WHERE datname = 'bank'"
-        wait_until(lambda: Database(standby, None).sql(visits) != [(0,)])
-        time.sleep(1)
+        self.observer.await_new_sessions()
         self._point_addresses()
         self._behind_pooler.cut_all()  # the administrator's RECONNECT
 

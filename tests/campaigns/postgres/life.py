@@ -119,6 +119,10 @@ class Life:
             self._await_empty_outboxes()
             yield
 
+    def await_new_sessions(self) -> None:
+        # One step may be in progress, and one fails on the old connection to each database.
+        self._programs.await_attempts("auditor", 2 + len(DATABASES))
+
     def after_dump(self) -> None:
         shop, bank = self._transfers()
         self._torn_by_dumps |= shop ^ bank

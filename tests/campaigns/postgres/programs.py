@@ -168,6 +168,9 @@ class Programs:
         self._succeeded_s = dict.fromkeys(self._turns, -math.inf)
         self._latest_errors: dict[tuple[str, str], str] = {}
         self._crashes: list[BaseException] = []
+        self._attempts = Counter[tuple[str, str]]()
+        cluster = stack.enter_context(quorate.LocalCluster(directory / "store", nodes=1, port=0))
+        self._elsewhere = stack.enter_context(cluster.client(timeout=HANG_S))
         self._install()
         threads = [
             threading.Thread(target=self._repeat, args=(name, route, step), daemon=True)
@@ -203,6 +206,11 @@ class Programs:
         except StillFalse:
             raise Violated("progress", f"these are stuck: {stuck()}") from None
 
+    def await_attempts(self, activity: str, count: int) -> None:
+        """Wait until an activity has ended so many more steps on each route, even with errors."""
+        goals = {route: self._attempts[activity, route] + count for route in ROUTES}
+        wait_until(lambda: all(self._attempts[activity, it] >= goals[it] for it in ROUTES))
+
     def check_locks(self) -> int:
         """Check all holds of the lock, and return their number."""
         if (damage := self._ledger.damage()) != Damage():
@@ -229,13 +237,17 @@ class Programs:
         self._stack.enter_context(coordinator).install()
         auditor = self._stack.enter_context(Coordinator(reader, urls, recover=False))
         outbox = Outbox(route)
-        relay = outbox.relay(worker, urls["shop"], ttl=5)
+        # A relay that loses its lock reconnects for that reason. So one has its lock in a cluster.
+        host, ttl_s = (self._elsewhere, HANG_S) if route == ROUTES[0] else (worker, 5)
+        relay = outbox.relay(host, urls["shop"], ttl=ttl_s)
         relay(lambda message: self.delivered[route].append(message.payload))
-        worker.start()
+        host.start()
+        # A reader lets leases expire, which is a write. So the keys are in a store without any.
+        setter, getter = (self._client(route, f"{it}&store=keys") for it in ("setter", "getter"))
         return {
             "holder": partial(self._hold, worker, route),
-            "writer": partial(self._write, worker, worker.replicated("tally", Tally), route),
-            "reader": partial(self._read, reader, reader.replicated("tally", Tally)),
+            "writer": partial(self._write, setter, worker.replicated("tally", Tally), route),
+            "reader": partial(self._read, getter, reader.replicated("tally", Tally)),
             "sender": partial(self._send, outbox, self._pool(urls["shop"])),
             "teller": partial(
                 self._transfer, coordinator, [*map(self._pool, urls.values())], route
@@ -257,6 +269,7 @@ class Programs:
                     return
                 else:
                     self._succeeded_s[activity, route] = began_s
+            self._attempts[activity, route] += 1
             if self._is_over.wait(THINK_S):
                 return
 
