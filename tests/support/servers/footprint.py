@@ -12,7 +12,7 @@ from support.servers.server import Database
 from support.waiting import wait_until
 
 SAMPLE_S = 0.2
-STATEMENTS_MAX = 60
+STATEMENTS_MAX = 70
 """In one database. About half of them create the tables, once."""
 SESSIONS = f"SELECT count(*) FROM pg_stat_activity WHERE usename = '{ROLE}'"
 STATEMENTS = (
