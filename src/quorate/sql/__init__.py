@@ -46,4 +46,4 @@ lazy from quorate.sql.two_phase.participant import Participant as Participant
 lazy from quorate.sql.two_phase.recovery import Outcome as Outcome
 lazy from quorate.sql.two_phase.recovery import PreparedBranch as PreparedBranch
 
-__all__ = [name for name in globals() if not name.startswith("_")]
+__all__ = [name for name in globals() if name[0].isalpha()]

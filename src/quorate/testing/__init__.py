@@ -18,4 +18,4 @@ lazy from quorate.testing.job_runs import shard_run as shard_run
 lazy from quorate.testing.job_runs import singleton_run as singleton_run
 lazy from quorate.testing.job_runs import stop_run as stop_run
 
-__all__ = [name for name in globals() if not name.startswith("_")]
+__all__ = [name for name in globals() if name[0].isalpha()]

@@ -58,4 +58,4 @@ lazy from quorate.workbench.mutants import mutant as mutant
 lazy from quorate.workbench.sim.faults import Faults as Faults
 lazy from quorate.workbench.sim.single_run import simulate as simulate
 
-__all__ = [name for name in globals() if not name.startswith("_")]
+__all__ = [name for name in globals() if name[0].isalpha()]
