@@ -157,6 +157,7 @@ def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monk
         for number in range(36):
             monkeypatch.setattr(time, "time", lambda skipped=600 * number: real_time() + skipped)
             asyncio.run(program(number))
+            etcd.ctl("defrag")  # commits the size of the database, as the skipped minutes would
         assert etcd.ctl("alarm", "list") == ""
 
 
