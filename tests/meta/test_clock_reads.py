@@ -13,8 +13,8 @@ import pytest
 
 from support.meta.source import files, label, tree
 
-LISTS_CLOCKS = "workbench/lint/world_warnings.py"
-"""This module only recognizes clocks in the protocols of users, and calls none of them."""
+RECOGNIZE_CLOCKS = "workbench/lint/world_warnings.py", "recipes/objects/calls/variation.py"
+"""These modules only recognize clocks in the code of users, and call none of them."""
 
 
 def unreplaced_clocks(module: ast.Module) -> list[int]:
@@ -35,7 +35,8 @@ def unreplaced_clocks(module: ast.Module) -> list[int]:
 @pytest.mark.slow
 def test_the_package_keeps_no_reference_to_a_clock() -> None:
     found = {label(path): lines for path in files() if (lines := unreplaced_clocks(tree(path)))}
-    del found[LISTS_CLOCKS]
+    for name in RECOGNIZE_CLOCKS:
+        del found[name]
     assert found == {}, "look the clock up on each call, as in `lambda: time.monotonic()`"
 
 

@@ -147,7 +147,8 @@ def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, lau
         create(root, path)
         (root / path).write_text(text)
     command = shlex.split(arguments.format(**{n: root / p for n, (p, _) in programs.items()}))
-    environment = {**os.environ, "PYTHONPATH": f"{root}/home/shop{os.pathsep}{root}/home/src"}
+    sources = os.pathsep.join(str(root / "home" / name) for name in ("shop", "src"))
+    environment = {**os.environ, "PYTHONPATH": sources}
     if "container" in others:
         environment |= {"container": "heroku", "DYNO": "worker.1"}
     with contextlib.ExitStack() as stack:

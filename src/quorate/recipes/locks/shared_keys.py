@@ -136,12 +136,14 @@ class FileHold(msgspec.Struct, frozen=True):
 
     @property
     def held(self) -> bool:
+        """Whether the acquisition may still last, which its file shows by not being empty."""
         try:
             return os.path.getsize(self.path) > 0
         except OSError:
             return False
 
     def users_with(self, user: object) -> KeyUsers | None:
+        """Make this process a user of the key. Returns None if the file cannot be locked."""
         try:
             descriptor = files.open_descriptor(self.path, os.O_RDWR, 0o600)
         except OSError:
