@@ -97,6 +97,14 @@ def test_a_client_loads_no_kernel() -> None:
     assert not {"quorate.kernel", "quorate.server", "django", "numpy", "click"} & loaded
 
 
+def test_only_a_shared_lock_loads_tempfile():
+    """With the libraries for compression, it costs 6 ms. A reader's caller must load it, because
+    the client's thread needs it when a child process asks for the lock."""
+    program = "import quorate; lock = quorate.Client('127.0.0.1:1').lock('a', shared={})"
+    assert "tempfile" not in modules_after(program.format(False))
+    assert "tempfile" in modules_after(program.format(True))
+
+
 def test_a_client_loads_only_its_own_kind_of_store() -> None:
     """Nor does an object without `offline_directory` load SQLite."""
     loaded = modules_after(

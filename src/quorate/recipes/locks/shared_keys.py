@@ -13,9 +13,9 @@ as `ancestors` describes.
 import contextlib
 import functools
 import os
-import tempfile
 from collections.abc import Callable
 from typing import Protocol
+lazy import tempfile
 
 import msgspec
 
