@@ -139,7 +139,8 @@ def test_one_process_sweeps_at_a_time(etcd, monkeypatch):
 
 def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monkeypatch):
     """Each program calls an object of its own, so only a sweep can reach the earlier keys. The
-    results of 36 programs take 7.2 MB within six hours, and the quota is 6 MiB."""
+    results of 130 programs take 26 MB within a day, and the quota is 24 MiB. A sweep writes before
+    it frees anything, so one result must be small beside the last quarter of the quota."""
     real_time = time.time
     monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 200_000)
     monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
@@ -153,8 +154,8 @@ def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monk
             till = client.replicated(f"till {number}", Till)
             await sell(till, "key")
 
-    with Etcd(quota_backend_bytes=6 << 20) as etcd:
-        for number in range(36):
+    with Etcd(quota_backend_bytes=24 << 20) as etcd:
+        for number in range(130):
             monkeypatch.setattr(time, "time", lambda skipped=600 * number: real_time() + skipped)
             asyncio.run(program(number))
             etcd.ctl("defrag")  # commits the size of the database, as the skipped minutes would
