@@ -38,8 +38,9 @@ def shop(annotation: Any, default: Any) -> Any:
 
 
 def recursive(define: Callable[[Any], Any]) -> Any:
-    """Imitate the statement `type Alias = define(Alias)`."""
-    return type("TypeAliasType", (), {"__type_params__": (), "__value__": property(define)})()
+    """Return an alias whose definition refers to the alias itself."""
+    type Alias = define(Alias)
+    return Alias
 
 
 def migrated(kind: type, *migrations: Migration, **declarations: Any) -> Any:
