@@ -108,7 +108,6 @@ class Decoder(NamedTuple):
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
     "store/api/attachment.py": "decodes only what processes of the same user send locally",
-    "store/api/lock_values.py": "what other processes have written goes through `decode_json`",
     "recipes/objects/calls/idempotency.py": "`campaigns.decoders` fuzzes the records of keys",
     "admin/objects/object_export.py": "`campaigns.decoders` fuzzes the files",
     "recipes/objects/schema/stored_schema.py": "`campaigns.decoders` fuzzes schemas",

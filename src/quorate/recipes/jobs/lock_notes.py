@@ -16,7 +16,7 @@ from quorate.recipes.keys.prefix_snapshot import visible_snapshot
 from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.store.api.errors import ServiceError
 from quorate.store.api.key_layout import LOCKS_PREFIX
-from quorate.store.api.lock_values import with_published_value
+from quorate.store.api.lock_values import with_fields, with_published_value
 from quorate.store.api.messages import replace_leased_value
 
 
@@ -39,7 +39,7 @@ async def annotate(signal: StopSignal, **fields: object) -> None:
     """
     holder, lease = signal.contender, signal.contender.lease
     assert lease is not None
-    lease.value = msgspec.json.encode(decode_json(lease.value, dict) | fields)
+    lease.value = with_fields(lease.value, **fields)
 
     def current_value() -> bytes:
         published = signal.published

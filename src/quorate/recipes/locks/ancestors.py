@@ -26,6 +26,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.locks.shared_keys import SHARED, FileHold, HeldKey, KeyUsers, hold_in_file
 from quorate.store.api.errors import ServiceError
 from quorate.store.api.items import Item
+from quorate.store.api.lock_values import with_fields
 from quorate.store.api.messages import Txn, replace_leased_value
 
 FIRST_READERS = 16
@@ -54,8 +55,7 @@ def _value_of(item: Item) -> _Value:
 
 
 def _with_fields(item: Item, **fields: object) -> Txn:
-    value = msgspec.json.encode(decode_json(item.value, dict) | fields)
-    return replace_leased_value(item.key, item.lease, value)
+    return replace_leased_value(item.key, item.lease, with_fields(item.value, **fields))
 
 
 def offer_if_wanted(core: ClientCore, item: Item, key: HeldKey, users: KeyUsers) -> None:

@@ -20,6 +20,7 @@ from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
 from quorate.store.api.errors import LockLost
 from quorate.store.api.items import Item
+from quorate.store.api.lock_values import with_fields
 from quorate.store.api.results import RangeResult
 
 FIRST_PAGE = 9
@@ -40,7 +41,7 @@ class _Mark(msgspec.Struct):
 def marked_clear(holder_json: bytes, nearest: Item | None) -> bytes:
     """Note in a contender's JSON that no stricter key is between `nearest` and its own."""
     after = 0 if nearest is None else nearest.create_revision
-    return msgspec.json.encode(decode_json(holder_json, dict) | {"clear_after": after})
+    return with_fields(holder_json, clear_after=after)
 
 
 def _clear_after(item: Item) -> int:
