@@ -52,12 +52,11 @@ fmt: packages
 	$(BIN)/ruff format $(CODE)
 	$(WRAP) .
 	$(RENDER)
-pages: packages # renders the generated pages of docs/, which are committed
+pages: packages # writes the recorded results of benchmarks into docs/measurements and the README
 	$(RENDER)
-docs:
+docs: # the site in build/site, with the pages of the API, the commands, the protocols and the lecture
 	@bash scripts/setup docs
 	@$(BIN)/python scripts/fetch_pyodide.py
-	$(RENDER)
 	PYTHONPATH=. $(BIN)/python scripts/docs.py
 parts: packages # lists the parts of the next two targets, and says when to run each
 	@$(BIN)/nox --sessions parts

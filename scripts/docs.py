@@ -1,7 +1,8 @@
 """Builds the documentation site in build/site: `make docs`.
 
 The pages of docs/ are collected in build/docs, and Zensical builds the site from there. The site
-adds the playground with links into it, and a richer reference of the API.
+adds the playground, and the generated pages for the API, the commands, the properties, the
+protocols and the lecture's chapters. Nothing outside build/ is written.
 Any warning, dead link or dead anchor fails the build.
 
 Zensical succeeds Material for MkDocs, whose end of life is announced. It is young, so its version
@@ -16,20 +17,15 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from docsite import DOCS, ROOT, api, catalogue, lecture, playground
+from docsite import DOCS, ROOT, api, generated, playground
 from docsite.staging import PROJECT_PAGES, stage
 
 
 def build(folder: Path) -> Path:
     """Build the site below `folder`, and return the directory that holds it."""
-    pages = {
-        **catalogue.pages(with_playground=True),
-        **lecture.pages(with_playground=True),
-        **api.pages(),
-        **api.site_pages(),
-    }
-    for path in sorted(DOCS.rglob("*.md")):
-        pages.setdefault(path.relative_to(DOCS).as_posix(), path.read_text())
+    committed = sorted(DOCS.rglob("*.md"))
+    pages = {path.relative_to(DOCS).as_posix(): path.read_text() for path in committed}
+    pages |= generated.pages()
 
     staged = folder / "docs"
     shutil.rmtree(staged, ignore_errors=True)

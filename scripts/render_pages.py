@@ -1,36 +1,22 @@
-"""Renders the generated pages of docs/, which are committed: `make pages`.
+"""Writes the recorded results of benchmarks into the committed pages: `make pages`.
 
-They are made from the templates in scripts/docsite/templates, from docstrings, and from the
-recorded results in benchmarks/results. This takes a few seconds, because it measures nothing.
-The README's figures are updated too.
+The pages of docs/measurements and the README's figures are made from the templates in
+scripts/docsite/templates, and from benchmarks/results. Nothing is measured. The other generated
+pages are not committed, and scripts/docs.py builds them.
 """
 
 from collections.abc import Mapping
 from pathlib import Path
 
 import readme_figures
-from docsite import DOCS, ROOT, api, catalogue, lecture, measurements, reference
+from docsite import DOCS, ROOT, measurements
 from docsite.markup import NOTICE_START
-
-
-def generated_files() -> dict[str, str]:
-    """Render all pages and their diagrams, by their paths in docs/, in the order of reading."""
-    return {
-        **catalogue.pages(),
-        **catalogue.diagrams(),
-        **api.pages(),
-        **reference.pages(),
-        **measurements.pages(),
-        **lecture.pages(),
-    }
 
 
 def stale_files(files: Mapping[str, str], folder: Path) -> list[str]:
     """List the files in `folder` that differ from `files`, are missing, or are left over."""
     present = {
-        path.relative_to(folder).as_posix(): path.read_text()
-        for pattern in ("*.md", "*.svg")
-        for path in folder.rglob(pattern)
+        path.relative_to(folder).as_posix(): path.read_text() for path in folder.rglob("*.md")
     }
     generated = {name for name, text in present.items() if text.startswith(NOTICE_START)}
     return sorted(name for name in generated | files.keys() if present.get(name) != files.get(name))
@@ -51,5 +37,5 @@ def update(files: Mapping[str, str], folder: Path) -> list[str]:
 
 if __name__ == "__main__":
     readme_figures.update()
-    for name in update(generated_files(), DOCS):
+    for name in update(measurements.pages(), DOCS):
         print(f"Updated {(DOCS / name).relative_to(ROOT)}")

@@ -1,4 +1,4 @@
-"""Renders the generated pages of docs/, and adapts all pages to the documentation site."""
+"""Renders the generated pages, and adapts all pages to the documentation site."""
 
 from pathlib import Path
 
@@ -6,4 +6,4 @@ ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 RESULTS = ROOT / "benchmarks" / "results"
 TEMPLATES = Path(__file__).parent / "templates"
-"""Has PAGE.md.jinja for docs/PAGE.md. The links in a template are relative to its page."""
+"""Has PAGE.md.jinja for each generated page. Its links are relative to docs/PAGE.md."""

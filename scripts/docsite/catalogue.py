@@ -1,12 +1,15 @@
 """A page for each protocol, from its docstrings, its catalogue entry and its failure-free run."""
 
+import inspect
 from collections.abc import Iterable
 from functools import cache
 from importlib import import_module
+from pathlib import Path
+from types import ModuleType
 
-from docsite.diagrams import standalone, timeline
+from docsite.diagrams import inline, timeline
 from docsite.lecture import link_to
-from docsite.markup import block, escape, fill, link_to_source, notice, table
+from docsite.markup import block, escape, fill, link_to_source, table
 from docsite.playground import play_link
 from quorate.kernel.cost import sentence
 from quorate.protocols import (
@@ -22,26 +25,23 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture import claims
 
+INDEX = "protocols/index.md"
 
-def pages(*, with_playground: bool = False) -> dict[str, str]:
-    """Render the index and the pages of all protocols, by their paths in docs/.
 
-    Only the site has a playground to which the pages can link.
-    """
+def pages() -> dict[str, str]:
+    """Render the index and the pages of all protocols, by their paths on the site."""
     protocols = all_protocols()
     sections = [_family(title, names) for title, names in families().items()]
-    index = fill("protocols/index.md", count=len(protocols), chapters="\n".join(sections))
-    return {"protocols/index.md": index} | {
-        _path(protocol): _page(protocol, with_playground) for protocol in protocols
-    }
+    index = fill(INDEX, count=len(protocols), chapters="\n".join(sections))
+    return {INDEX: index} | {_path(protocol): _page(protocol) for protocol in protocols}
 
 
-def diagrams() -> dict[str, str]:
-    """Draw the failure-free run of each protocol, by the path of its picture in docs/."""
+def pages_by_source() -> dict[Path, str]:
+    """Map the module or the package of each protocol to its page."""
+    files = {Path(inspect.getfile(_module(each))).resolve(): each for each in all_protocols()}
     return {
-        f"protocols/{_diagram(protocol)}": _notice(protocol)
-        + standalone(timeline(failure_free_diagram(protocol)))
-        for protocol in all_protocols()
+        file.parent if file.name == "__init__.py" else file: _path(protocol)
+        for file, protocol in files.items()
     }
 
 
@@ -49,12 +49,8 @@ def _path(protocol: Protocol) -> str:
     return f"protocols/{protocol.name}.md"
 
 
-def _diagram(protocol: Protocol) -> str:
-    return f"diagrams/{protocol.name}.svg"
-
-
-def _notice(protocol: Protocol) -> str:
-    return notice(f"the protocol {protocol.name} by scripts/docsite/catalogue.py")
+def _module(protocol: Protocol) -> ModuleType:
+    return import_module(f"quorate.protocols.{chapters()[protocol.name]}.{protocol.name}")
 
 
 def _family(title: str, names: list[str]) -> str:
@@ -65,8 +61,8 @@ def _family(title: str, names: list[str]) -> str:
     return _section(title, ("Protocol", "Summary"), rows)
 
 
-def _page(protocol: Protocol, with_playground: bool) -> str:
-    module = import_module(f"quorate.protocols.{chapters()[protocol.name]}.{protocol.name}")
+def _page(protocol: Protocol) -> str:
+    module = _module(protocol)
     summary = protocol.summary[0].upper() + protocol.summary[1:]
     facts = [
         ("**Name**", f"`{protocol.name}`"),
@@ -91,10 +87,9 @@ def _page(protocol: Protocol, with_playground: bool) -> str:
         if protocol.name in claim.protocols
     ]
     parts = [
-        _notice(protocol),
         f"# {protocol.title}\n",
         f"{escape(summary)}.\n",
-        f"![Messages between the nodes, over time]({_diagram(protocol)})\n",
+        f"{inline(timeline(failure_free_diagram(protocol)))}\n",
         "*[A run without failures.](index.md#diagrams)*\n",
         *(f"{escape(paragraph)}\n" for paragraph in protocol.description[1:]),
         table(("Fact", "Value"), facts),
@@ -105,9 +100,8 @@ def _page(protocol: Protocol, with_playground: bool) -> str:
         _section("Mutants", ("Mutant", "Mistake", "Violates"), mutants),
         "## Try it\n",
         block("\n".join(_commands(protocol)), "sh"),
+        f"{play_link('Open it in the playground', f'protocol={protocol.name}')}\n",
     ]
-    if with_playground:
-        parts.append(f"{play_link('Open it in the playground', f'protocol={protocol.name}')}\n")
     if mentions:
         parts += ["## In the lecture\n", "".join(mentions)]
     return "\n".join(filter(None, parts))

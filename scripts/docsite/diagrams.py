@@ -43,6 +43,11 @@ def standalone(svg: str) -> str:
     return svg.replace(">", f">{THEME}", 1) + "\n"
 
 
+def inline(svg: str) -> str:
+    """Embed a diagram, so that it takes the colours of the page and scrolls on narrow screens."""
+    return f'<div class="diagram" data-search-exclude>{svg.replace(THEME, "").strip()}</div>'
+
+
 def timeline(run: SpaceTime, instants_max: int = 9) -> str:
     """A failure-free run as papers draw it: a line for each node, and time from left to right."""
     flights = [

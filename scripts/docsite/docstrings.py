@@ -1,10 +1,8 @@
-"""Converts signatures, and docstrings in Google's style, to Markdown."""
+"""Converts docstrings in Google's style to Markdown."""
 
 import inspect
 import re
 import textwrap
-from annotationlib import Format, get_annotations
-from typing import Any
 
 from docsite.markup import block, escape
 
@@ -13,32 +11,6 @@ SECTION = re.compile(
     re.MULTILINE,
 )
 """A section of a docstring in Google's style: its title, and its indented text."""
-LITERALS = (type(None), bool, int, float, str, bytes)
-
-
-class _Omitted:
-    """Stands for a default value that is not a literal."""
-
-    def __repr__(self) -> str:
-        return "..."
-
-
-def signature(name: str, function: Any) -> str:
-    """Show the parameters and their defaults. The types are left to the source.
-
-    The exception is an asyncio result, which tells the reader to use `async with` or `async for`.
-    """
-    parameters = []
-    for index, parameter in enumerate(inspect.signature(function).parameters.values()):
-        default = parameter.default
-        if default is not parameter.empty and type(default) not in LITERALS:
-            default = _Omitted()
-        if index > 0 or parameter.name not in ("self", "cls"):
-            parameters.append(parameter.replace(annotation=parameter.empty, default=default))
-    keyword = "async def" if inspect.iscoroutinefunction(function) else "def"
-    result = get_annotations(function, format=Format.STRING).get("return", "")
-    arrow = f" -> {result}" if re.search("Async|Awaitable", result) else ""
-    return block(f"{keyword} {name}{inspect.Signature(parameters)}{arrow}", "python")
 
 
 def markdown(thing: object) -> str:

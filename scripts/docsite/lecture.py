@@ -11,7 +11,6 @@ from quorate.protocols import find
 from quorate.workbench.labs import all_labs
 from quorate.workbench.studies.lecture import Claim, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, chapter_of
-from quorate.workbench.studies.lecture.systems import SYSTEMS
 
 INDEX = "lecture/index.md"
 SHOWN_BY = {
@@ -30,24 +29,18 @@ LAB_OF = {"The CAP theorem": "replicated_store"}
 """Chapters without a lab of their own, with the lab of another chapter that applies their idea."""
 
 
-def pages(*, with_playground: bool = False) -> dict[str, str]:
-    """Render the index and the chapters, by their paths in docs/.
-
-    Only the site has a playground to which the pages can link.
-    """
-    contents = []
+def pages() -> dict[str, str]:
+    """Render the chapters, by their paths on the site. Their index is written by hand."""
     chapters = {}
-    for number, (chapter, headings) in enumerate(CHAPTERS.items(), start=1):
-        count = sum(claim.section in headings for claim in claims())
-        contents.append(f"{number}. [{chapter}]({_file(chapter)}): {count} claims\n")
-        sections = [_section(heading, with_playground) for heading in headings]
-        page = f"lecture/{_file(chapter)}"
-        chapters[page] = fill(
-            page, number=number, evidence="\n".join(filter(None, sections)), labs=_labs(chapter)
-        )
-    commands = [(system.title, f"`quorate lecture {system.name}`") for system in SYSTEMS]
-    systems = table(("System", "Command"), commands).rstrip()
-    return {INDEX: fill(INDEX, chapters="".join(contents).rstrip(), systems=systems)} | chapters
+    for number, (page, chapter) in enumerate(chapter_pages().items(), start=1):
+        evidence = "\n".join(filter(None, map(_section, CHAPTERS[chapter])))
+        chapters[page] = fill(page, number=number, evidence=evidence, labs=_labs(chapter))
+    return chapters
+
+
+def chapter_pages() -> dict[str, str]:
+    """Map the path of each chapter's page to the title of the chapter."""
+    return {f"lecture/{_file(chapter)}": chapter for chapter in CHAPTERS}
 
 
 def link_to(claim: Claim, folder: str = "") -> str:
@@ -73,14 +66,14 @@ def _labs(chapter: str) -> str:
     )
 
 
-def _section(heading: str, with_playground: bool) -> str:
-    parts = [_claim(claim, with_playground) for claim in claims() if claim.section == heading]
+def _section(heading: str) -> str:
+    parts = [_claim(claim) for claim in claims() if claim.section == heading]
     if not parts and heading in SHOWN_BY:
         parts = [f"See {link_to(find_claim(SHOWN_BY[heading]))}.\n"]
     return "\n".join([f"## {escape(heading)}\n", *parts]) if parts else ""
 
 
-def _claim(claim: Claim, with_playground: bool) -> str:
+def _claim(claim: Claim) -> str:
     protocols = [f"[{find(name).title}](../protocols/{name}.md)" for name in claim.protocols]
     about = [escape(claim.source), *protocols, f"`quorate lecture {claim.name}`"]
     if claim.example:
@@ -94,7 +87,7 @@ def _claim(claim: Claim, with_playground: bool) -> str:
         parts.append(f"{escape(claim.no_run)}\n")
     for record, run in findings.numbered(findings.load(claim.name)):
         parts.append(_finding(claim, record, run))
-        if run and with_playground:
+        if run:
             parts.append(f"{play_link('Open this run in the playground', record.fragment)}\n")
     return "\n".join(parts)
 

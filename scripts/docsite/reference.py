@@ -19,7 +19,7 @@ PROPERTIES = "reference/properties.md"
 
 
 def pages() -> dict[str, str]:
-    """Render the pages, by their paths in docs/."""
+    """Render the pages, by their paths on the site."""
     return {command_line.PAGE: command_line.page(), PROPERTIES: _properties()}
 
 

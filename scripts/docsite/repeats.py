@@ -6,20 +6,11 @@ its blocking counterpart.
 """
 
 import inspect
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from generate_blocking import translate
-
-PART = re.compile(
-    r"^(- `[^`]+`: |\*\*Returns:\*\* |\*\*Raises:\*\*\n\n)((?<=\n)(?:.+\n)+|.+\n(?:  .*\n)*)",
-    re.MULTILINE,
-)
-"""The label and the text of a parameter, a result or all exceptions, in a rendered docstring."""
-PART_WORDS_MIN = 16
-"""A shorter part is quicker to read again than to look up."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -95,23 +86,6 @@ def differences(entry: Entry) -> str:
     }
     found = [phrase for words, phrase in phrases.items() if words in prose]
     return f", with {' and '.join(found)}" if found else ""
-
-
-def without_repeated_parts(entry: Entry, text: str, earlier: dict[str, str]) -> str:
-    """Replace each long part of a description that the page has already printed by its place.
-
-    `earlier` maps the parts of the page so far to the labels of their entries, and is updated.
-    """
-
-    def shorten(part: re.Match[str]) -> str:
-        label, words = part[1], part[2].split()
-        first = earlier.setdefault(" ".join([label, *words]), entry.label)
-        if first == entry.label or len(words) < PART_WORDS_MIN:
-            return part[0]
-        return f"{label.rstrip()} As for `{first}`.\n"
-
-    # An asyncio entry that differs from its twin stays whole, so that the two can be compared.
-    return text if entry.label.startswith("Async") else PART.sub(shorten, text)
 
 
 def _text(entry: Entry) -> str:

@@ -7,8 +7,8 @@ import shutil
 import textwrap
 from pathlib import Path
 
-from docsite import DOCS, ROOT
-from docsite.diagrams import THEME
+from docsite import DOCS, ROOT, generated
+from docsite.diagrams import THEME, inline
 from docsite.markup import NOTICE_START
 
 PROJECT_PAGES = {
@@ -36,13 +36,15 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
         image, label, path, anchor = link.groups("")
         target = (source.parent / path).resolve()
         if image and target.suffix == ".svg" and THEME in (svg := target.read_text()):
-            return _inline(svg)
+            return inline(NOTICE.sub("", svg))
         if target.is_relative_to(DOCS):
             staged = folder / target.relative_to(DOCS)
         elif target in PROJECT_PAGES:
             staged = folder / PROJECT_PAGES[target]
         elif image:
             staged = Path(shutil.copy(target, folder / "assets"))
+        elif (address := generated.page_for(target, label)) and address != page:
+            staged, anchor = folder / address, ""
         else:  # Source code has no public address yet.
             return f'<span title="{target.relative_to(ROOT)}">{label}</span>'
         return f"{image}[{label}]({os.path.relpath(staged, destination.parent)}{anchor})"
@@ -63,12 +65,6 @@ def _with_section(page: str, text: str) -> str:
     title, _, body = text.removeprefix("# ").partition("\n")
     short_title = json.dumps(title.removeprefix("quorate."))
     return f"---\ntitle: {short_title}\n---\n\n# {SECTIONS[folder]}: {title}\n{body}"
-
-
-def _inline(svg: str) -> str:
-    """Embed a diagram, so that it takes the colours of the page and scrolls on narrow screens."""
-    drawing = NOTICE.sub("", svg).replace(THEME, "").strip()
-    return f'<div class="diagram" data-search-exclude>{drawing}</div>'
 
 
 def _admonition(alert: re.Match[str]) -> str:

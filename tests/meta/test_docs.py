@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorate.cli.commands import all_commands, load
+from support.meta.pages import generated_pages
 from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 
 DOCS = ROOT / "docs"
@@ -42,38 +43,50 @@ TELEMETRY = (PACKAGE / "contrib/opentelemetry.py").read_text()
 """Has the names of attributes and metrics, which look like Python's dotted names."""
 
 
-def offenders(rule: Callable[[Path], Iterable[str]]) -> list[str]:
-    pages = [page for page in PAGES if page not in HISTORY]
-    return [f"{page.relative_to(ROOT)}: {what}" for page in pages for what in sorted(rule(page))]
+type Offenders = Callable[[Callable[[Path, str], Iterable[str]]], list[str]]
 
 
-def code_words(page: Path) -> set[str]:
-    return {word for code in re.findall(r"`([^`\n]+)`", page.read_text()) for word in code.split()}
+@pytest.fixture(params=["committed", pytest.param("generated", marks=pytest.mark.slow)])
+def offenders(request: pytest.FixtureRequest) -> Offenders:
+    """Apply a rule to the path and the text of each page, and list what the rule finds."""
+    if request.param == "generated":
+        pages = generated_pages()
+    else:
+        pages = {page: page.read_text() for page in PAGES if page not in HISTORY}
+    return lambda rule: [
+        f"{page.relative_to(ROOT)}: {what}"
+        for page, text in pages.items()
+        for what in sorted(rule(page, text))
+    ]
 
 
-def test_every_file_that_a_page_mentions_exists() -> None:
+def code_words(text: str) -> set[str]:
+    return {word for code in re.findall(r"`([^`\n]+)`", text) for word in code.split()}
+
+
+def test_every_file_that_a_page_mentions_exists(offenders: Offenders) -> None:
     """Paths may be relative to any folder: `workbench/sim/engine.py` is a file of the package."""
     files = "".join(f"/{path.relative_to(ROOT)}/" for path in tracked())
     is_path = re.compile(r"[\w.-]+(/[\w.-]+)+/?|[\w-]+\.(py|toml|json)").fullmatch
 
-    def missing(page: Path) -> list[str]:
+    def missing(page: Path, text: str) -> list[str]:
         if page.parent == DOCS / "reference/api":  # docstrings name the files of a user's project
             return []
         if page == DOCS / "measurements/growth.md":  # its commands run in a temporary folder
             return []
-        shown = {name for _, title, _ in BLOCK.findall(page.read_text()) for name in title.split()}
-        paths = filter(is_path, code_words(page) - CREATED - shown)
+        shown = {name for _, title, _ in BLOCK.findall(text) for name in title.split()}
+        paths = filter(is_path, code_words(text) - CREATED - shown)
         missed = [path for path in paths if f"/{path.rstrip('/')}/" not in files]
         return [path for path in missed if not KEY.fullmatch(path)]
 
     assert offenders(missing) == []
 
 
-def test_every_dotted_name_that_a_page_mentions_exists() -> None:
+def test_every_dotted_name_that_a_page_mentions_exists(offenders: Offenders) -> None:
     is_dotted_name = re.compile(r"quorate(?!\.quorate_)(\.\w+)+").fullmatch  # and not a table
 
-    def missing(page: Path) -> Iterator[str]:
-        for name in filter(is_dotted_name, code_words(page)):
+    def missing(page: Path, text: str) -> Iterator[str]:
+        for name in filter(is_dotted_name, code_words(text)):
             try:
                 pkgutil.resolve_name(name)
             except ImportError, AttributeError:
@@ -92,11 +105,11 @@ def definitions(path: Path) -> Iterator[str]:
 
 
 @pytest.mark.slow
-def test_every_function_that_a_page_names_with_its_file_exists() -> None:
+def test_every_function_that_a_page_names_with_its_file_exists(offenders: Offenders) -> None:
     """Such as `runtime/wal.py:Wal.append`, relative to any folder of the package."""
 
-    def missing(page: Path) -> Iterator[str]:
-        for file, name in re.findall(r"`([\w/]+\.py):([\w.]+)`", page.read_text()):
+    def missing(page: Path, text: str) -> Iterator[str]:
+        for file, name in re.findall(r"`([\w/]+\.py):([\w.]+)`", text):
             if not any(name in definitions(path) for path in PACKAGE.rglob(file)):
                 yield f"{file}:{name}"
 
@@ -112,22 +125,21 @@ def test_every_test_that_the_threat_model_names_exists() -> None:
     assert named - defined == set()
 
 
-def test_no_page_names_a_decision_record() -> None:
+def test_no_page_names_a_decision_record(offenders: Offenders) -> None:
     """The reasons are in docs/design, so a number such as "ADR 7" would lead nowhere."""
-    assert offenders(lambda page: re.findall(r"\bADRs?\b", page.read_text())) == []
+    assert offenders(lambda page, text: re.findall(r"\bADRs?\b", text)) == []
 
 
-def test_every_quorate_command_that_a_page_shows_exists() -> None:
+def test_every_quorate_command_that_a_page_shows_exists(offenders: Offenders) -> None:
     known = {command.split()[0] for command in all_commands()}
     shown = re.compile(r"(?:^(?:\$ )?(?:\.venv/bin/)?|`)quorate ([a-z][a-z-]*)", re.MULTILINE)
-    assert offenders(lambda page: set(shown.findall(page.read_text())) - known) == []
+    assert offenders(lambda page, text: set(shown.findall(text)) - known) == []
 
 
-def test_every_make_target_that_a_page_shows_exists() -> None:
+def test_every_make_target_that_a_page_shows_exists(offenders: Offenders) -> None:
     targets = set(re.findall(r"\.PHONY:(.*)", (ROOT / "Makefile").read_text())[0].split())
 
-    def missing(page: Path) -> set[str]:
-        text = page.read_text()
+    def missing(page: Path, text: str) -> set[str]:
         blocks = "".join(code for _, _, code in BLOCK.findall(text))
         inline = re.findall(r"`make ([a-z-]+)[` ]", text)
         return {*inline, *re.findall(r"^\$? ?make ([a-z-]+)", blocks, re.MULTILINE)} - targets
