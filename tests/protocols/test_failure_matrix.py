@@ -277,7 +277,7 @@ row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=1), down("rm1", "Commi
 ROW = "11 the coordinator, and its disk"
 LOST: dict[str, Any] = {"restart_ms": 100, "loses_disk": True}
 row(ROW, TWO, "inconsistent", down("tm", "commit", sent=1, **LOST))
-row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1))  # for good
+row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1))  # permanently
 row(ROW, THREE, "inconsistent", down("tm", "Ack", 2, sent=1, **LOST))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=1, **LOST))
 row(ROW, PAXOS, "commits", down("n1", "Accepted", 1, sent=1), apart=False)  # and an acceptor's

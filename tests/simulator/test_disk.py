@@ -220,7 +220,7 @@ def test_saving_repeatedly_leaks_no_file_descriptors(write: Callable[[Host], str
     assert run(scenario) <= 1  # otherwise, long runs would exhaust the real process's descriptors
 
 
-def test_files_removed_for_good_take_no_space() -> None:
+def test_files_removed_permanently_take_no_space() -> None:
     async def scenario(world: World) -> int:
         host = world.host("a")
 

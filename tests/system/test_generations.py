@@ -165,7 +165,7 @@ def test_old_replicas_neither_join_nor_win_back_a_program(monkeypatch: pytest.Mo
     simulate(scenario, seeds=1)
 
 
-def test_an_old_majority_stops_for_good_when_it_sees_the_new_generation() -> None:
+def test_an_old_majority_stops_permanently_when_it_sees_the_new_generation() -> None:
     async def scenario(world: World) -> None:
         cluster = Cluster(world)
         await cluster.back_up()

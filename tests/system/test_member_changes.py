@@ -132,7 +132,9 @@ async def leader_and_followers(world: World) -> tuple[str, str, str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "isolate"])
-def test_a_change_that_needs_a_missing_member_is_rejected_at_once_and_for_good(fault: str) -> None:
+def test_a_change_that_needs_a_missing_member_is_rejected_at_once_and_permanently(
+    fault: str,
+) -> None:
     async def scenario(world: World) -> None:
         leader, healthy, missing = await leader_and_followers(world)
         host = world.host(missing)

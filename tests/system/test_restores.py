@@ -63,7 +63,7 @@ def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> No
 
 @pytest.mark.slow
 def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state() -> None:
-    """Otherwise, two older backups would lead, and the third replica would differ for good."""
+    """Otherwise, two older backups would lead, and the third replica would differ permanently."""
 
     async def scenario(world: World) -> None:
         start_replicas(world)

@@ -22,7 +22,7 @@ def new_event_loop() -> asyncio.AbstractEventLoop:
     if sys.platform == "win32":
         # Not the default loop. If reading is resumed, paused and resumed within one iteration, as
         # a busy server does, that loop starts two reads into one buffer, and corrupts the stream.
-        # It also closes a listening socket for good if a client is gone before it is accepted.
+        # It also closes a listening socket permanently if a client is gone before it is accepted.
         return asyncio.SelectorEventLoop(_UnlimitedSelector())
     try:
         import uvloop

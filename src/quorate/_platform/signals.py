@@ -39,7 +39,7 @@ def add_handler(number: int, callback: Callable[[], object]) -> None:
 
 @contextlib.contextmanager
 def blocked(numbers: Sequence[int]) -> Iterator[None]:
-    """Keep signals pending during the block, and for good in the processes that start in it.
+    """Keep signals pending during the block, and permanently in the processes that start in it.
 
     Windows has no such mask. There, a process in a group of its own does not receive Ctrl-C.
     """

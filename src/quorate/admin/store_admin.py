@@ -104,11 +104,11 @@ class StoreAdmin[T: StoreTarget]:
         )
 
     async def retire(self, timeout_s: float) -> None:
-        """Make the store reject everything but backups, for good. See `backups.retirement`."""
+        """Make the store reject everything but backups, permanently. See `backups.retirement`."""
         raise self.target.unsupported("`quorate backup`")
 
     async def raise_format(self, format: int, timeout_s: float) -> bool:
-        """Raise the store's format for good. Returns False if it had that or a newer one.
+        """Raise the store's format permanently. Returns False if it had that or a newer one.
 
         Raises:
             IncompatibleVersion: If a member cannot apply the format, or is not responding.

@@ -1,4 +1,4 @@
-"""What can be saved of a cluster that has lost most of its disks for good."""
+"""What can be saved of a cluster that has lost most of its disks permanently."""
 
 import asyncio
 import contextlib

@@ -57,7 +57,7 @@ class Site:
 
     Attributes:
         answers: What each caller was told, by `Order.call`.
-        limit_s: How long rows may stay locked before they count as locked for good.
+        limit_s: How long rows may stay locked before they count as locked permanently.
     """
 
     def __init__(

@@ -37,7 +37,7 @@ POINTS = {
     ),
     "commit": (
         "lecture 3pc-breaks-when-partitioned",
-        r"Paxos Commit, rm1 cut off for good\n  rm2 has committed, and rm1 waits\n",
+        r"Paxos Commit, rm1 cut off permanently\n  rm2 has committed, and rm1 waits\n",
     ),
     "cap": (
         "lecture partitions-cost-consistency-or-availability",

@@ -86,8 +86,8 @@ def test_a_new_leader_adopts_the_recorded_decision_or_aborts() -> None:
 
 
 def endings(protocol: str, nodes: tuple[str, ...]) -> Counter[str]:
-    """How runs end in which one of these nodes stops for good: before one of its steps, after some
-    of its sends, or after the step."""
+    """How runs end in which one of these nodes stops permanently: before one of its steps, after
+    some of its sends, or after the step."""
     world = build_world(protocol)
     found: Counter[str] = Counter()
     for moment, count in run_scripted(world, (), UNTIL_MS).steps:

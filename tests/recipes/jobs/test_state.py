@@ -153,7 +153,7 @@ def test_an_attempt_belongs_to_its_token_and_excludes_only_earlier_holders() -> 
         state.reject_former_holder(4)
 
 
-def test_a_run_fails_for_good_when_its_attempts_are_used_up() -> None:
+def test_a_run_fails_permanently_when_its_attempts_are_used_up() -> None:
     state = job(attempts=2)
     run = begun(state)
     state.fail(run, "error", 12)

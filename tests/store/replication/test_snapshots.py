@@ -50,7 +50,7 @@ def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_a_snapshot_of_another_version_is_rejected_with_a_clear_message(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Skipping unknown data would lose it for good with the next snapshot. Nor is it damage, for
+    """Skipping unknown data would lose it permanently with the next snapshot. Nor is it damage, for
     which the user would be told to start the node with an empty disk."""
 
     def newer(part: object) -> bytes:

@@ -162,7 +162,7 @@ class Standby(Postgres):
         wait_until(lambda: Database(self, None).sql(query))
 
     def cut_off(self) -> None:
-        """Cut its link to the primary for good. Clients can still reach both servers."""
+        """Cut its link to the primary permanently. Clients can still reach both servers."""
         self._wire.is_down = True
         self._wire.cut_all()
         query = "SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'"

@@ -32,7 +32,7 @@ def attack(adversaries: str, **settings: object) -> Task:
     if any(node.startswith("c") for _, node in pairs):
         # A faulty client changes the counter outside the recorded history.
         settings["reads"] = False
-    # The simulator takes a selfish node for correct, and may stop another replica for good.
+    # The simulator takes a selfish node for correct, and may stop another replica permanently.
     survivors = NO_STOPS if "selfish" in adversaries else {}
     return Task(
         protocol="pbft",

@@ -234,7 +234,7 @@ def test_a_crashed_node_is_seen_in_its_last_state(disk_us: int) -> None:
         assert any(isinstance(record.event, Crash) for record in run.trace.records)
 
 
-def test_a_node_that_has_stopped_for_good_is_not_seen() -> None:
+def test_a_node_that_has_stopped_permanently_is_not_seen() -> None:
     """Not in the shrunk run, either."""
     both = always("both", lambda state: len(state.actors) == 2)
     world = World(processes=(Account("a"), Account("b")), properties=(both,))

@@ -1,4 +1,4 @@
-"""Crashes between steps, within steps, for good, and repeatedly."""
+"""Crashes between steps, within steps, permanently, and repeatedly."""
 
 import pytest
 
@@ -147,7 +147,7 @@ def test_a_node_may_crash_before_it_handles_a_message(network: Network, code: in
     assert check(world, crashes=1).exit_code == code
 
 
-def test_nodes_stop_for_good_only_if_at_rest_is_judged() -> None:
+def test_nodes_stop_permanently_only_if_at_rest_is_judged() -> None:
     heard = at_rest("heard", lambda v: any(v.outputs(Said)))
     reachable = sometimes("reachable", lambda v: any(v.outputs(Said)))
     processes = (Caller("c", "l"), Listener("l"))

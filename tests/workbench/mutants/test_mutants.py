@@ -95,7 +95,7 @@ def test_a_new_value_after_a_crash_is_safe_if_the_round_survives() -> None:
 UNFOUND = {
     ("causal_multicast", "flushes_despite_lost_dependencies"),
     ("chandra_toueg", "forgets_round"),
-    ("cooperative_termination", "withholds_decision"),  # a coordinator must stop for good
+    ("cooperative_termination", "withholds_decision"),  # a coordinator must stop permanently
     # Timeouts hide these if stopped nodes do not return and messages are not late.
     ("command_consensus", "commander_hides_its_crash"),
     ("flooding_consensus", "participates_after_crash"),

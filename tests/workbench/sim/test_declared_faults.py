@@ -80,7 +80,7 @@ PROPERTIES_BY_NAME = {
         ("once", "multiset", 0, False, False, True),
         ("once", "multiset", 1, False, True, False),  # the sender crashes, and sends again
         ("rests well", "fifo", 0, False, False, True),
-        ("rests well", "fifo", 1, False, False, False),  # the sender stops for good
+        ("rests well", "fifo", 1, False, False, False),  # the sender stops permanently
         ("rests well", "set", 1, False, True, False),
     ],
 )

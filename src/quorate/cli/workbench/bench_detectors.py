@@ -82,9 +82,9 @@ def show(figures: DetectorFigures) -> None:
     terminal.say(
         f"{figures.nodes} nodes watch each other; {figures.seeds} seeds, "
         f"{figures.watched_ms / 1000:.0f} s of virtual time each. T_D: detection time, from a "
-        "failure until a node suspects the failed one for good. λ_M: mistakes a minute of one node "
-        "about another. T_M: duration of a mistake. P_A: probability that a node is right about a "
-        "live one. messages: sent by one node."
+        "failure until a node suspects the failed one permanently. λ_M: mistakes a minute of one "
+        "node about another. T_M: duration of a mistake. P_A: probability that a node is right "
+        "about a live one. messages: sent by one node."
     )
     print()
     show_quality(figures.rows)

@@ -216,7 +216,7 @@ def tla(participants: int = 3) -> World:
 
 
 def blocking(participants: int = 2) -> World:
-    """The coordinator may stop for good while participants are prepared, and blocks them."""
+    """The coordinator may stop permanently while participants are prepared, and blocks them."""
     return World(
         processes=tla(participants).processes,
         properties=(*PROPERTIES, commit.nonblocking),

@@ -178,7 +178,7 @@ def veto(participants: int = 2, crashes: int = 1) -> World:
 
 
 def blocking(participants: int = 2) -> World:
-    """The coordinator may stop for good while participants are prepared, and blocks them."""
+    """The coordinator may stop permanently while participants are prepared, and blocks them."""
     return replace(
         world(participants, crashes=1),
         properties=(*PROPERTIES, commit.nonblocking),

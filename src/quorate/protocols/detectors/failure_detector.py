@@ -1,7 +1,7 @@
 """Ping failure detector: suspect a node that does not answer repeated pings in time.
 
-An eventually perfect failure detector (◇P): every failed node is suspected for good, and in the end
-no other one is. `Node` sends the pings, and its base class `Monitor` tracks who is suspected. A
+An eventually perfect failure detector (◇P): every failed node is suspected permanently, and in the
+end no other one is. `Node` sends the pings, and its base class `Monitor` tracks who is suspected. A
 probe is a ping with its retries. A node's incarnation is the number of times that it has started;
 another node records 0 until it learns that number.
 

@@ -1,7 +1,7 @@
 """Heartbeat failure detector: suspect a node whose heartbeats stop.
 
-An eventually perfect failure detector (◇P): every failed node is suspected for good, and in the end
-no other one is.
+An eventually perfect failure detector (◇P): every failed node is suspected permanently, and in the
+end no other one is.
 
 Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, JACM 43(2)
 1996, figure 10.

@@ -327,7 +327,7 @@ def flexible(
     return base
 
 
-def _chosen_for_good(state: GlobalState) -> bool:
+def _chosen_permanently(state: GlobalState) -> bool:
     """Return whether all decisions and later ballots keep a value that a majority voted for."""
     acceptors = list(state.roles(Acceptor))
     votes = [acceptor.vote for acceptor in acceptors if acceptor.vote is not None]
@@ -343,7 +343,7 @@ def _chosen_for_good(state: GlobalState) -> bool:
     return True
 
 
-dynamic_uniformity = always("dynamic uniformity", _chosen_for_good, reads_actors=True)
+dynamic_uniformity = always("dynamic uniformity", _chosen_permanently, reads_actors=True)
 """A value accepted by a majority is kept by all later rounds and decisions, whatever crashes."""
 
 

@@ -101,10 +101,10 @@ class Placement:
                 await first_of(*(change.wait() for change in changes), asyncio.sleep(delay_s))
                 continue
             # When the store or the host is overloaded, every worker is late. If each of them then
-            # queued, their writes would sustain the overload for good. So only the first two queue
-            # behind a holder. And a worker that is slow itself takes the others for slow, and not
-            # for dead: a hundred such workers would all find the lock free within one second.
-            # A worker that is too slow even before its poll saves that request, too.
+            # queued, their writes would sustain the overload permanently. So only the first two
+            # queue behind a holder. And a worker that is slow itself takes the others for slow, and
+            # not for dead: a hundred such workers would all find the lock free within one second. A
+            # worker that is too slow even before its poll saves that request, too.
             deadline = math.inf if rank <= 1 or is_backing_off else max(start, began) + SLOW_S
             is_taken = rank > 0 and clock.now() <= deadline and await self.poll()
             if rank <= 1 or not (is_taken or clock.now() > deadline):

@@ -273,7 +273,7 @@ class WrongStore(RequestFailed):
 
 @exported_by("quorate")
 class StoreRetired(RequestFailed):
-    """`quorate backup --retire` has closed the store for good. Use the store that replaced it."""
+    """`quorate backup --retire` has closed the store permanently. Use the one that replaced it."""
 
     code = Code.STORE_RETIRED
 

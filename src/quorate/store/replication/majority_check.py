@@ -82,7 +82,7 @@ class MajorityCheck:
     def load(self) -> None:
         """Raise DataLost if this replica was outvoted before."""
         # A service manager restarts the replica, and its latest snapshot may hold the wrong state.
-        # It would serve that state until the next comparison, or for good if a peer is down.
+        # It would serve that state until the next comparison, or permanently if a peer is down.
         if (self._directory / OUTVOTED_FILE).exists():
             raise self._outvoted_error()
         self._is_unconfirmed = (self._directory / UNCONFIRMED_FILE).exists()

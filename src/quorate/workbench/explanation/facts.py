@@ -247,8 +247,10 @@ def _role_fact(role: NodeId, emitted: list[_Emitted], notation: Notation) -> Fac
     """
     own = [emission for emission in emitted if emission.role == role]
     if not own:
-        return Fact(f"{role} has not stopped for good, and has output nothing")
-    return Fact(f"{role} has not stopped for good; its last output is {notation(own[-1].output)}")
+        return Fact(f"{role} has not stopped permanently, and has output nothing")
+    return Fact(
+        f"{role} has not stopped permanently; its last output is {notation(own[-1].output)}"
+    )
 
 
 def _last_change(steps: Mapping[int, Step], field: _Field) -> int | None:

@@ -44,13 +44,13 @@ HANDOUT = """
     ## Fault model
 
     For a while, messages may be lost, duplicated, reordered and delayed, and nodes
-    may pause, or crash and restart. A node may also crash for good, even before it
+    may pause, or crash and restart. A node may also crash permanently, even before it
     has sent anything. In the end, every message arrives within some bound, but you
     do not know that bound: it may be milliseconds or minutes.
 
     ## Properties
 
-    - **strong completeness** (liveness): every node that has crashed for good is
+    - **strong completeness** (liveness): every node that has crashed permanently is
       suspected by every running node.
     - **eventual strong accuracy** (liveness): no running node is suspected by a
       running node.
@@ -115,7 +115,7 @@ class Application(detection.Detector):
     `quiet_ticks` counts the ticks since the set of suspects last changed, up to `STEADY`.
     """
 
-    group: Threshold  # tells the simulator that all nodes but one may crash for good
+    group: Threshold  # tells the simulator that all nodes but one may crash permanently
     suspected: frozenset[NodeId] = frozenset()
     quiet_ticks: int = 0
 
@@ -225,7 +225,7 @@ def slow(roles: Roles) -> World:
     """
 
     def is_revoked(state: GlobalState) -> bool:
-        """No running node is suspected for good, however long its messages take."""
+        """No running node is suspected permanently, however long its messages take."""
         return all(auditor.unrevoked == frozenset() for auditor in state.roles(Auditor))
 
     accuracy = msgspec.structs.replace(detection.eventual_accuracy, holds=is_revoked)

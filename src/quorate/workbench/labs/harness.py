@@ -35,7 +35,7 @@ from quorate.workbench.traces.step_descriptions import arrival_of
 
 
 class Stopped(Actor):
-    """Takes the place of a node that has crashed for good before the run begins.
+    """Takes the place of a node that has crashed permanently before the run begins.
 
     Attributes:
         me: The name of that node.
@@ -43,7 +43,7 @@ class Stopped(Actor):
 
 
 def stopping(actor: Actor, steps: int) -> Actor:
-    """Let an actor crash for good after some steps.
+    """Let an actor crash permanently after some steps.
 
     Some designs wait for whichever node acted first, such as a lock without expiry or a leader that
     is never replaced. They tolerate a node that is down from the start, but fail if a node crashes
@@ -158,7 +158,7 @@ def never_early(actor: Actor) -> Actor:
 def _stopping_class(base: type[Actor]) -> Any:
     def step(self: Any, event: Event) -> tuple[Actor, tuple[Effect, ...]]:
         if not self.steps_left:
-            return self, (Ignore("this node is down for good"),)
+            return self, (Ignore("this node is permanently down"),)
         self = msgspec.structs.replace(self, steps_left=self.steps_left - 1)
         stepped: tuple[Actor, tuple[Effect, ...]] = plan_of(type(self)).step(self, event)
         return stepped

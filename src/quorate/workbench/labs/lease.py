@@ -53,7 +53,7 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time. Every node
     may pause, so its timers may expire late. It may also crash, and then restarts
-    with only its `Stable` fields. One acceptor or one client may go down for good, at
+    with only its `Stable` fields. One acceptor or one client may go down permanently, at
     any moment. In the end, the other nodes are up and messages get through. Without
     faults, a message takes at most 2 ms.
 
@@ -306,14 +306,14 @@ LAB = Lab(
         Outages(starts_ms=(0, 1), isolated=("r",)),
         Simulated(
             name="crashes",
-            summary="Nodes also crash and restart, and one acceptor may be down for good.",
+            summary="Nodes also crash and restart, and one acceptor may be permanently down.",
             cases=combinations(down=("", "a1"), crashing=("", "r", "a"), long_terms=_SOME_LONG),
             faults=_with_clocks(crashing),
             runs=168,
         ),
         Simulated(
             name="stops",
-            summary="One acceptor or one client, which may be the holder, goes down for good.",
+            summary="One acceptor or one client, which may be the holder, goes down permanently.",
             cases=_STOPS,
             faults=_with_clocks(no_faults),
             runs=2 * len(_STOPS),

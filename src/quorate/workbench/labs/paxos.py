@@ -38,7 +38,7 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time. Every node
     may crash at any moment, and then restarts with only its `Stable` fields. One
-    acceptor or one proposer may go down for good, at any moment. In the end, the
+    acceptor or one proposer may go down permanently, at any moment. In the end, the
     other nodes are up and messages get through. Without faults, a message takes at
     most 2 ms.
 
@@ -179,14 +179,14 @@ LAB = Lab(
         Outages(isolated=("p1",)),
         Simulated(
             name="crashes",
-            summary="Nodes also crash and restart, and one may be down for good.",
+            summary="Nodes also crash and restart, and one may be permanently down.",
             cases=(*[Case()] * 12, *combinations(down=_NODES, after=(0, 4))),
             faults=crashing,
             runs=800,
         ),
         Simulated(
             name="stops",
-            summary="One node goes down for good in the middle of the protocol.",
+            summary="One node goes down permanently in the middle of the protocol.",
             cases=_STOPS,
             faults=no_faults,
             runs=4 * len(_STOPS),

@@ -42,7 +42,7 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time, including
     those of clients. Replicas may crash at any moment, and then restart with only
-    their `Stable` fields. One replica may go down for good, at any moment. In the
+    their `Stable` fields. One replica may go down permanently, at any moment. In the
     end, the others are up and messages get through. Clients do not crash. Without
     faults, a message takes at most 2 ms.
 
@@ -223,14 +223,14 @@ LAB = Lab(
         Outages(starts_ms=(0, 1_000), isolated=("n1",)),
         Simulated(
             name="crashes",
-            summary="Replicas also crash and restart, and one may be down for good.",
+            summary="Replicas also crash and restart, and one may be permanently down.",
             cases=(*[Case()] * 6, *combinations(down=REPLICAS, after=(0, 50))),
             faults=crashing,
             runs=150,
         ),
         Simulated(
             name="stops",
-            summary="One replica, which may be the leader, goes down for good during the run.",
+            summary="One replica, which may be the leader, goes down permanently during the run.",
             cases=_STOPS,
             faults=no_faults,
             runs=3 * len(_STOPS),

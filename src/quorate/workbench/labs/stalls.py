@@ -154,7 +154,7 @@ class Stalls(Stage, frozen=True, kw_only=True):
         silences_ms: list[int] = []
         while True:
             if not experiment.recovers():
-                return self._inaccurate("for good, although all its messages arrive")
+                return self._inaccurate("permanently, although all its messages arrive")
             if (silence_ms := experiment.stall()) is None:
                 return self._tolerant(len(silences_ms))
             silences_ms.append(silence_ms)

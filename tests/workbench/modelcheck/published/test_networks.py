@@ -179,7 +179,7 @@ class Idle(Actor):
     pass
 
 
-def test_one_of_three_may_crash_for_good() -> None:
+def test_one_of_three_may_crash_permanently() -> None:
     world = World(
         processes=tuple(Idle(name) for name in "abc"),
         properties=(at_rest("anything", lambda v: True),),  # a stop must show

@@ -179,9 +179,9 @@ def test_a_verdict_says_that_the_mutant_fails_and_the_real_protocol_does_not() -
 def test_only_two_phase_commit_blocks_when_its_coordinator_is_cut_off() -> None:
     found = {each.what: each for each in find_claim("3pc-breaks-when-partitioned").show()}
     assert [what for what, each in found.items() if "blocks" in each.found] == [
-        "two-phase commit, the coordinator cut off for good"
+        "two-phase commit, the coordinator cut off permanently"
     ]
-    assert found["Paxos Commit, rm1 cut off for good"].rows == (
+    assert found["Paxos Commit, rm1 cut off permanently"].rows == (
         "rm1  waits for the outcome",
         "rm2  committed",
     )

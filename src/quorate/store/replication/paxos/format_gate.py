@@ -43,7 +43,7 @@ class FormatGate:
             IncompatibleVersion: If a member cannot apply the format, or has not responded.
         """
         # A replica that has just started may lead before it knows the members. Any format would
-        # then pass the check, and one that no release can apply would stop the store for good.
+        # then pass the check, and one that no release can apply would stop the store permanently.
         if not self._members():
             raise Overloaded("the leader does not know the members yet")
         if time.monotonic() > self._valid_until:

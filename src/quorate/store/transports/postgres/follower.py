@@ -65,7 +65,7 @@ IDLE_S = 30.0
 """A process without watches closes its connection after this long without a request."""
 DENIALS_MAX = 8
 """How many attempts in a row must be denied before a store that has worked reports that. A restore
-grants the privileges last, and PermissionDenied would stop jobs and holders for good."""
+grants the privileges last, and PermissionDenied would stop jobs and holders permanently."""
 
 _NOT_APPENDED = error_for(Code.DEADLINE_EXCEEDED, "the write was not appended")
 """Makes the client send a write again, as one that has certainly had no effect."""
@@ -340,7 +340,7 @@ class LogFollower:
         self.problem = str(error)
         self._denials = self._denials + 1 if isinstance(error, PermissionDenied) else 0
         # While a password is being rotated, the database and the file or the callable that supplies
-        # it disagree for a moment. Unauthenticated would end all jobs of this process for good.
+        # it disagree for a moment. Unauthenticated would end all jobs of this process permanently.
         is_passing = isinstance(error, Unauthenticated) or 0 < self._denials < DENIALS_MAX
         if self.reader.has_seen_store and is_passing:
             error = Unavailable(self.problem)

@@ -110,8 +110,9 @@ class StoreCopy:
         if self._digests.get(entry.seen_chain, entry.seen_digest) == entry.seen_digest:
             return
         # Two processes have applied the same entries with different results, so one of them has a
-        # bug or bad memory. If all stopped, that one entry would make the store unusable for good.
-        # So the newer release prevails, and otherwise a copy that was just built from the database.
+        # bug or bad memory. If all stopped, that one entry would make the store unusable
+        # permanently. So the newer release prevails, and otherwise a copy that was just built from
+        # the database.
         version = ".".join(map(str, entry.release))
         if entry.release > RELEASE:
             raise newer_log(f"entries that have another effect in version {version}")

@@ -75,14 +75,14 @@ RM1_CUT_OFF_TEMPORARILY = Partition(side=frozenset({"rm1"}), since_ms=3, until_m
 
 
 PERMANENT_FAILURES = (
-    ("the leader fails for good before it asks anybody", (crash("l1", "Inquire", before=True),)),
-    ("the leader fails for good when it has all votes", (crash("l1", "Accepted", before=True),)),
-    ("the leader fails for good before it tells anybody", (crash("l1", "Accepted", 2, sent=0),)),
+    ("the leader fails permanently before it asks anybody", (crash("l1", "Inquire", before=True),)),
+    ("the leader fails permanently when it has all votes", (crash("l1", "Accepted", before=True),)),
+    ("the leader fails permanently before it tells anybody", (crash("l1", "Accepted", 2, sent=0),)),
     (
-        "the leader fails for good, and so does the participant that it has told",
+        "the leader fails permanently, and so does the participant that it has told",
         (crash("l1", "Accepted", 2, sent=1), crash("rm1", "Commit")),
     ),
-    ("an acceptor fails for good before it reports its vote", (crash("a1", "Vote", 2, sent=0),)),
+    ("an acceptor fails permanently before it reports its vote", (crash("a1", "Vote", 2, sent=0),)),
 )
 
 
@@ -140,12 +140,12 @@ def _with_a_veto() -> tuple[Finding, ...]:
         ("all vote to commit, and only then is commit proposed", "commits", ()),
         ("one does not vote", "aborts", (crash("rm2", "Prepare", before=True),)),
         (
-            "the coordinator fails for good before it proposes: a leader proposes abort",
+            "the coordinator fails permanently before it proposes: a leader proposes abort",
             "aborts",
             (crash("tm", "Prepared", 2, before=True),),
         ),
         (
-            "it fails for good once a majority has accepted commit: a leader completes that",
+            "it fails permanently once a majority has accepted commit: a leader completes that",
             "commits",
             (crash("tm", "vote"), crash("l1", "Accepted", before=True)),
         ),
@@ -230,7 +230,7 @@ CLAIMS = (
         protocols=(THREE_PHASE, TWO_PHASE, PAXOS_COMMIT),
         show=lambda: (
             scripted(
-                "three-phase commit, rm1 cut off for good",
+                "three-phase commit, rm1 cut off permanently",
                 THREE_PHASE,
                 "inconsistent",
                 RM1_CUT_OFF,
@@ -238,7 +238,7 @@ CLAIMS = (
                 shown=True,
             ),
             scripted(
-                "two-phase commit, rm1 cut off for good",
+                "two-phase commit, rm1 cut off permanently",
                 TWO_PHASE,
                 ONLY_RM1_WAITS,
                 msgspec.structs.replace(RM1_CUT_OFF, since_ms=2),
@@ -252,7 +252,7 @@ CLAIMS = (
                 settings=TWO_PARTICIPANTS,
             ),
             scripted(
-                "Paxos Commit, rm1 cut off for good",
+                "Paxos Commit, rm1 cut off permanently",
                 PAXOS_COMMIT,
                 ONLY_RM1_WAITS,
                 RM1_CUT_OFF,
@@ -266,14 +266,14 @@ CLAIMS = (
                 settings=SEPARATE_NODES,
             ),
             scripted(
-                "two-phase commit, the coordinator cut off for good",
+                "two-phase commit, the coordinator cut off permanently",
                 TWO_PHASE,
                 BOTH_WAIT,
                 Partition(side=frozenset({"tm"}), since_ms=2),
                 settings=TWO_PARTICIPANTS,
             ),
             scripted(
-                "Paxos Commit, the leader cut off for good",
+                "Paxos Commit, the leader cut off permanently",
                 PAXOS_COMMIT,
                 "commits",
                 Partition(side=frozenset({"l1"}), since_ms=3),
@@ -308,7 +308,7 @@ CLAIMS = (
         protocols=(TWO_PHASE,),
         show=lambda: (
             scripted(
-                "it fails for good before it prepares",
+                "it fails permanently before it prepares",
                 TWO_PHASE,
                 "aborts",
                 crash("rm2", "Prepare", before=True),
@@ -322,7 +322,7 @@ CLAIMS = (
                 settings=TWO_PARTICIPANTS,
             ),
             scripted(
-                "it fails for good after it prepares, but before it votes",
+                "it fails permanently after it prepares, but before it votes",
                 TWO_PHASE,
                 "aborts",
                 crash("rm2", "Prepare", sent=0),
@@ -362,7 +362,7 @@ CLAIMS = (
                 shown=True,
             ),
             checked(
-                "a coordinator that stops for good",
+                "a coordinator that stops permanently",
                 TWO_PHASE,
                 NON_BLOCKING,
                 "violated",
@@ -465,7 +465,7 @@ CLAIMS = (
             ),
             checked("every schedule with a crash", COOPERATIVE, NO_NEEDLESS_WAIT, "holds"),
             checked(
-                "a coordinator that stops for good",
+                "a coordinator that stops permanently",
                 COOPERATIVE,
                 NON_BLOCKING,
                 "violated",
@@ -577,7 +577,7 @@ CLAIMS = (
         example=BANK_EXAMPLE,
         show=lambda: (
             checked(
-                "a coordinator that stops for good",
+                "a coordinator that stops permanently",
                 TWO_PHASE,
                 NON_BLOCKING,
                 "violated",

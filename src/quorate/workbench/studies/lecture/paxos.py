@@ -167,7 +167,7 @@ def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
             f"{what} fails at any step, {how}",
             [Crash(at=at, sent=n, restart_ms=ms) for at, n in cuts],
         )
-        for how, ms in (("for good", None), ("and restarts with its stable storage", 50))
+        for how, ms in (("permanently", None), ("and restarts with its stable storage", 50))
     )
 
 

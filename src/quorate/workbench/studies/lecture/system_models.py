@@ -351,7 +351,7 @@ CLAIMS = (
         protocols=(PAXOS,),
         show=lambda: (
             _decides_after_partition("for 10 s", 10_000, "yes"),
-            _decides_after_partition("for good", 0, "no"),
+            _decides_after_partition("permanently", 0, "no"),
             simulated(
                 "repeated partitions of all shapes", MULTI_PAXOS, 20, faults={"partition_rate": 3}
             ),
