@@ -25,6 +25,7 @@ MONITORING = ROOT / "deploy" / "monitoring"
 RULES = (MONITORING / "alerts.yml").read_text()
 DASHBOARD = (MONITORING / "grafana.json").read_text()
 GUIDE = (ROOT / "docs" / "guides" / "monitoring.md").read_text()
+REFERENCE = (ROOT / "docs" / "reference" / "metrics.md").read_text()
 METRIC = re.compile(r"\b(?:quorate|process)_\w+")
 
 
@@ -42,7 +43,7 @@ def test_promtool_accepts_the_configuration_and_the_rules() -> None:
 
 
 @pytest.mark.external
-def test_each_metric_that_is_named_exists_and_the_guide_has_all(tmp_path: Path) -> None:
+def test_each_metric_that_is_named_exists_and_the_pages_have_all(tmp_path: Path) -> None:
     async def scrape() -> str:
         async with monitored_replica(tmp_path) as replica:
             return (await replica.get("/metrics")).text
@@ -52,11 +53,11 @@ def test_each_metric_that_is_named_exists_and_the_guide_has_all(tmp_path: Path) 
     families = set(re.findall(r"^# TYPE (\w+)", page, re.MULTILINE))
     samples = set(re.findall(r"^\w+", page, re.MULTILINE))
     assert set(METRIC.findall(RULES + DASHBOARD)) <= families | samples
-    documented = set(METRIC.findall(GUIDE))
+    documented = set(METRIC.findall(REFERENCE))
     assert {name for name in families if name.startswith("quorate_")} <= documented
     assert documented <= families | samples
     alert = re.compile(r"\bQuorate[A-Z]\w+")
-    assert set(alert.findall(GUIDE)) == set(alert.findall(RULES))
+    assert set(alert.findall(GUIDE + REFERENCE)) == set(alert.findall(RULES))
 
 
 class Prometheus:
