@@ -20,7 +20,7 @@ from support.simulator import World, run_seed
 from support.system.simulated_pbft import SimulatedCluster
 from system.test_users import connect, start_secured
 
-GUIDE = Path(__file__).parents[2] / "docs/guides/users-and-permissions.md"
+REFERENCE = Path(__file__).parents[2] / "docs/reference/permissions.md"
 Step = Callable[[AsyncClient, str], Awaitable[object]]
 
 READ, WRITE, BOTH, LOCK = COLUMNS = ("read",), ("write",), ("read", "write"), ("lock",)
@@ -244,7 +244,7 @@ def test_each_permission_against_each_kind_of_resource(protocol: str, section: s
     ]
 
 
-def test_the_guide_has_the_same_table() -> None:
+def test_the_reference_has_the_same_table() -> None:
     headings = [" ".join(f"`--{option}`" for option in column) for column in COLUMNS]
     rows = [
         [row.action, *("yes" if column in row.allowed else "no" for column in COLUMNS)]
@@ -253,4 +253,4 @@ def test_the_guide_has_the_same_table() -> None:
     ]
     table = [["Action", *headings], ["---"] * (1 + len(COLUMNS)), *rows]
     text = "".join(f"| {' | '.join(cells)} |\n" for cells in table)
-    assert f"\n\n{text}\n" in GUIDE.read_text(encoding="utf-8"), text
+    assert f"\n\n{text}\n" in REFERENCE.read_text(encoding="utf-8"), text
