@@ -10,7 +10,7 @@ from support.servers.etcd import Etcd
 from support.servers.ports import HOST, free_port
 from support.servers.process import Process
 
-GUIDE = Path(__file__).parents[3] / "docs/guides/run-on-etcd.md"
+PAGE = Path(__file__).parents[3] / "docs/reference/etcd-as-store.md"
 
 
 class EtcdProxy(Process):
@@ -44,14 +44,14 @@ class GrpcProxy(EtcdProxy):
 
 
 class Nginx(EtcdProxy):
-    """nginx with the configuration in the guide. Keyword arguments add or replace directives."""
+    """nginx with the documented configuration. Keyword arguments add or replace directives."""
 
     def __init__(self, etcd: Etcd, **directives: object) -> None:
         super().__init__(etcd)
-        (site,) = re.findall(r"```nginx etcd.conf\n(.*?)```", GUIDE.read_text(), re.DOTALL)
+        (site,) = re.findall(r"```nginx etcd.conf\n(.*?)```", PAGE.read_text(), re.DOTALL)
         for name in directives:
             site = re.sub(rf"(?m)^ *{name} .*\n", "", site)
-        # The first of the guide's members stands for all of ours.
+        # The first of the page's members stands for all of ours.
         members = "".join(rf"\g<1>{member.endpoint}\2" for member in etcd.members)
         site = re.sub(r"( *server )host1:2379(.*\n)(?: *server host.*\n)*", members, site)
         added = "".join(f"{name} {value};\n" for name, value in directives.items())
