@@ -20,19 +20,11 @@ SYSTEMS = "Quorate", "etcd", "ZooKeeper", "NATS", "PostgreSQL"
 TUNED = "Quorate", "etcd, tuned", "ZooKeeper, tuned", "NATS"
 """The names of the same systems in the measurement of failovers, which lacks PostgreSQL."""
 LOADS = {
-    "Changes per second: 64 asyncio tasks in 1 process": "1 × 64 × change any record",
-    "Changes per second: 64 tasks in 4 processes": "4 × 16 × change any record",
-    "Changes per second: 1 blocking caller": "1 × change any record",
+    "Changes per second: 64 asyncio tasks": "1 × 64 × change any record",
     "Changes per second: 12 blocking processes": "12 × change any record",
-    "Reads per second: 64 tasks in 1 process": "1 × 64 × 95 % up-to-date reads",
-    "Reads per second: 64 tasks in 4 processes": "4 × 16 × 95 % up-to-date reads",
-    "Reads per second: 1 blocking caller": "1 × 95 % up-to-date reads",
-    "Reads per second: 12 blocking processes": "12 × 95 % up-to-date reads",
+    "Reads per second: 64 asyncio tasks": "1 × 64 × 95 % up-to-date reads",
 }
-FAULTS = {
-    "Seconds without service after the leader crashes": "killed",
-    "Seconds without service after the leader freezes": "silent",
-}
+FAULTS = {"Seconds without service after the leader crashes": "killed"}
 
 
 def with_recorded_figures(readme: str) -> str:

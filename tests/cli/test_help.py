@@ -64,7 +64,7 @@ def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate:
 def test_the_help_describes_each_command_that_the_readme_uses(quorate: Quorate) -> None:
     """A user who has followed the README finds its commands with a summary, and not only named."""
     used = set(re.findall(r"(?:^|`)quorate ([a-z]+)", (ROOT / "README.md").read_text(), re.M))
-    assert {"up", "bootstrap", "protocols"} <= used
+    assert {"init", "bootstrap", "lecture"} <= used
     out = quorate("--help")[1]
     assert [name for name in used if all_commands()[name].summary not in out] == []
 

@@ -1,9 +1,10 @@
 """A newcomer's first hour: `make nightly PART=first-hour`.
 
-The tests follow the README from top to bottom, and then the guides to a cluster, in a copy of the
-repository and a new virtual environment. Programs and commands come from those pages; only the
-ports and the addresses of stores are replaced. They need the package index. `make test-all` only
-runs the two programs, in its own environment, and looks up the names in the lecture's table.
+The tests follow the README, the first page of the documentation, the lecture's page and the guides
+to a cluster, in a copy of the repository and a new virtual environment. Programs and commands come
+from those pages; only the ports and the addresses of stores are replaced. They need the package
+index. `make test-all` only runs the two programs, in its own environment, and looks up the names in
+the lecture's table.
 """
 
 import contextlib
@@ -39,26 +40,29 @@ pytestmark = pytest.mark.slow
 # The tests install this working tree, and not a version that has already been published.
 README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_text())
 # If the README gains a command that no test runs, this fails, already in `make test-all`.
-TICKETS, PROGRAM = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
+(TICKETS,) = [it[3] for it in BLOCK.finditer(README) if it[1] == "python"]
 (
     (_MAKE_RUN, _MAKE_TEST, ACTIVATE),  # test_bank_demo.py runs the program of `make run`
-    (INSTALL_EXTRAS,),
-    (INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
-    (CHECK,),
-    (UP_WITH_LIAR, EXPORT_LIAR, PUT, STATUS),
+    (INSTALL,),
+    (INSTALL_SERVER, INIT_EMBEDDED, EXPORT_EMBEDDED, SELL, BOOTSTRAP),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
-DOCTOR, UI, PLAY, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS = re.findall(
-    r"`(quorate [^`]+)`", README
-)
+(INSTALL_LAB,) = re.findall(r"`(pip install [^`]+)`", README)
+DOCTOR, UI, PLAY, *SYSTEM_COMMANDS = re.findall(r"`(quorate [^`]+)`", README)
 SYSTEMS = {
     command: re.findall(r"\(src/quorate/protocols/\w+/(\w+)", links)
     for links, command in re.findall(r"^\|(.*)\| `(quorate [^`]*)` \|", README, re.MULTILINE)
 }
 """The table of the lecture's systems: each command, with the protocols whose source it links."""
 
+HOME = (ROOT / "docs/index.md").read_text()
+_, PROGRAM = [it[3] for it in BLOCK.finditer(HOME) if it[1] == "python"]
+LECTURE = (ROOT / "docs/lecture/index.md").read_text()
+(CHECK,), (UP_WITH_LIAR, EXPORT_LIAR, PUT, STATUS) = [
+    block[3].splitlines() for block in BLOCK.finditer(LECTURE)
+]
+LIST_PROTOCOLS, LIST_CLAIMS = re.findall(r"`(quorate (?:protocols|lecture --list))`", LECTURE)
+
 CREATE_ENVIRONMENT = "python3 -m venv .venv"
-INSTALL = "pip install ."
-INSTALL_SERVER = "pip install '.[server]'"
 WORKER = "python worker.py"
 INSTALL_POSTGRES = "pip install '.[postgres]'"
 MIGRATE, DJANGO_WORKER, TRIGGER, SHOW = (
@@ -149,7 +153,7 @@ def page_address(process: Process) -> str:
 
 @pytest.fixture(scope="module")
 def terminal(tmp_path_factory: pytest.TempPathFactory) -> Terminal:
-    """A terminal in a clone, with the package installed and the README's program saved."""
+    """A terminal in a clone, with the package installed and the worker's program saved."""
     clone = tmp_path_factory.mktemp("first-hour") / "quorate"
     for file in filter(Path.is_file, tracked()):
         copy = clone / file.relative_to(ROOT)
@@ -242,7 +246,7 @@ def test_the_others_replace_a_lying_primary(tmp_path: Path) -> None:
         wait_until(lambda: re.search(r"n1 +backup", other.run(STATUS)))
 
 
-def test_the_worker_of_the_readme(tmp_path: Path) -> None:
+def test_the_worker_of_the_first_page(tmp_path: Path) -> None:
     (folder := tmp_path / "project").mkdir()
     (folder / "worker.py").write_text(PROGRAM)
     kill_the_active_worker(Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"'))
@@ -383,7 +387,7 @@ def test_the_dashboard_shows_three_replicas_and_the_worker(
 
 @pytest.mark.nightly
 def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
-    terminal.run(INSTALL_EXTRAS)
+    terminal.run(INSTALL_LAB)
     counterexample = terminal.run(CHECK, exit_code=1)
     assert "Decided(v1)" in counterexample
     assert "Decided(v2)" in counterexample
@@ -399,7 +403,7 @@ def test_each_system_of_the_lecture_links_the_protocol_that_its_command_runs() -
 
 @pytest.mark.nightly
 def test_each_command_of_the_lecture_shows_its_system(terminal: Terminal) -> None:
-    terminal.run(INSTALL_EXTRAS)
+    terminal.run(INSTALL_LAB)
     for command in SYSTEMS:
         assert "●" in terminal.run(command).partition("\nstep ")[2]  # an output in the diagram
     assert len(re.findall(r"^  \w", terminal.run(LIST_PROTOCOLS), re.MULTILINE)) > 40

@@ -160,7 +160,7 @@ def check_instructions(wheel: Path) -> None:
     """The description on PyPI installs the package from there."""
     with zipfile.ZipFile(wheel) as archive:
         text = archive.read(f"quorate-{__version__}.dist-info/METADATA").decode()
-    assert "\npip install 'quorate[server,lab]'\n" in text
+    assert "\npip install quorate\n" in text
     assert FROM_A_CLONE.findall(text) == []
 
 

@@ -47,8 +47,8 @@ def server_of(folder: Path) -> psutil.Process | None:
         os.close(fd)
 
 
-def test_the_worker_of_the_readme_survives_its_first_process(directory: Path) -> None:
-    blocks = BLOCK.findall((ROOT / "README.md").read_text("utf-8"))
+def test_the_worker_of_the_first_page_survives_its_first_process(directory: Path) -> None:
+    blocks = BLOCK.findall((ROOT / "docs/index.md").read_text("utf-8"))
     (program,) = [text for _, _, text in blocks if "@client.singleton" in text]
     (directory / "worker.py").write_text(program, "utf-8")
     folder = directory / ".quorate"

@@ -85,7 +85,6 @@ def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_fir
 @pytest.mark.slow
 def test_each_chapter_has_a_text_of_its_own_and_ends_with_a_lab() -> None:
     pages = site.pages()
-    del pages["lecture/index.md"]
     assert len(pages) == len(CHAPTERS)
     for page in pages.values():
         text, *_, last = page.split("\n## ")
