@@ -3,6 +3,7 @@
 import asyncio
 from collections import UserDict
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 from uuid import UUID, uuid4
@@ -160,6 +161,7 @@ def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
     assert id_of([Cart(20, Session())]) == id_of([Cart(20, Session())])
     assert id_of([Cart(20, Session())]) != id_of([Cart(30, Session())])
     assert id_of(Row(1)) == id_of(Row(2)) == id_of(UserDict(port=1))
+    assert id_of(SimpleNamespace(trace=1)) == id_of(SimpleNamespace(trace=2))
 
 
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:

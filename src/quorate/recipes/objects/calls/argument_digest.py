@@ -3,7 +3,8 @@
 A retry may come from another process or release, and must never be rejected. So only the data that
 the sender has chosen counts: values, containers, and records with the names of their classes. Equal
 values have the same digest, whatever their order in a set or a dict, and a value that equals its
-default counts as absent, so that a release can add parameters and fields.
+default counts as absent, so that a release can add parameters and fields. Where it is unknown who
+has set a field, the field does not count. No factory or hook of the user is run to find out.
 """
 
 import contextlib
@@ -14,17 +15,28 @@ import inspect
 import numbers
 import re
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
-from types import MappingProxyType
-from typing import Any, NamedTuple
+from types import MappingProxyType, NoneType, SimpleNamespace
+from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
+from quorate._util.introspection import signature_of
 from quorate.errors import InvalidType
-from quorate.recipes.codec.factories import has_constant_default, has_init_hook, makes_value
+from quorate.recipes.codec.factories import (
+    assigns,
+    has_constant_default,
+    has_init_hook,
+    makes_value,
+)
 from quorate.recipes.codec.hints import stable_name
-from quorate.recipes.codec.record_classes import declarations, is_pydantic_model, is_record
+from quorate.recipes.codec.record_classes import (
+    declarations,
+    field_annotations,
+    is_pydantic_model,
+    is_record,
+)
 
 DIGEST_BYTES = 5
 UNKNOWN = 0
@@ -33,6 +45,7 @@ UNKNOWN = 0
 _ABSENT = inspect.Parameter.empty
 _BASIC_CONTAINERS = dict, list, tuple, set, frozenset
 _CONTAINERS = *_BASIC_CONTAINERS, deque, frozendict, MappingProxyType
+_SCALARS = NoneType, enum.Enum, str, bytes, bytearray, numbers.Number
 _PRINTABLE_MODULES = frozenset({"datetime", "ipaddress", "pathlib", "uuid", "zoneinfo"})
 """The modules whose values are defined by their `str`."""
 _ID_OR_TIME = re.compile(r"(?:-?[0-9a-f]{4}){8}|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d.*")
@@ -58,87 +71,160 @@ class Digest(NamedTuple):
         untyped: The only digest that Quorate 0.2.0 stores and compares.
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
+            A third omits the fields that a hook may have filled, if there are any.
+        plain: The same digests with the instances of plain classes, if there are any.
     """
 
     untyped: int = UNKNOWN
     typed: tuple[int, ...] = ()
+    plain: tuple[int, ...] = ()
 
     def repeats(self, first: Digest) -> bool:
         """Check whether this call may be a retry of the first call with its key."""
-        if self.typed and first.typed:
-            return not set(self.typed).isdisjoint(first.typed)
+        # The first call may come from another release, so compare the best digests that both have.
+        for own, other in (self.plain, first.plain), (self.typed, first.typed):
+            if own and other:
+                return not set(own).isdisjoint(other)
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
 
 
 def digest_of(bound: inspect.BoundArguments, *, is_for_sql: bool = False) -> Digest:
-    """Return the digest of the arguments. `is_for_sql` affects only the untyped part."""
-    # A release may rename a parameter, so its position counts, unless it has none.
-    fields = [
-        (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
-        for at, (name, parameter) in enumerate(bound.signature.parameters.items())
-        if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
-    ]
+    """Return the digest of the arguments of a command, or of a function that retries SQL.
 
-    def digest(form: _Form) -> int:
-        text = _fields((*field, form) for field in fields).encode()
+    Such a function is also given the context of its request, which differs with each retry. So
+    `is_for_sql` leaves out the instances of plain classes.
+    """
+    arguments, digest = _Arguments(bound), Digest()
+    with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
+        typed = arguments.typed_digests()
+        digest = Digest(UNKNOWN, typed)
+        if arguments.has_other_objects and not is_for_sql:
+            plain = _Arguments(bound, with_plain=True).typed_digests()
+            digest = Digest(UNKNOWN, typed, () if plain == typed else plain)
+        if len(typed) == 1:  # otherwise the untyped digest includes an id that a retry makes again
+            form = _Form.UNTYPED if is_for_sql else _Form.STRICT
+            digest = digest._replace(untyped=arguments.digest(form))
+    return digest
+
+
+class _Field(NamedTuple):
+    """What a class says about who sets one of its fields."""
+
+    name: str
+    default: object
+    is_made: bool  # the record fills it, unless the sender does
+    may_be_filled: bool  # its default is empty, and the class has a hook
+    is_assigned: bool  # the sender may leave it empty, and the code of its class assigns it
+
+
+class _Arguments:
+    """Describes the arguments of one call as text, in each of the forms."""
+
+    def __init__(self, bound: inspect.BoundArguments, *, with_plain: bool = False) -> None:
+        # A release may rename a parameter, so its position counts, unless it has none.
+        self._values = [
+            (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
+            for at, (name, parameter) in enumerate(bound.signature.parameters.items())
+            if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
+        ]
+        self._with_plain = with_plain
+        self._has_assigned = self._omits_assigned = self.has_other_objects = False
+
+    def typed_digests(self) -> tuple[int, ...]:
+        """Return the digests of which a retry has at least one."""
+        digests = [self.digest(_Form.CHOSEN), self.digest(_Form.WHOLE)]
+        if self._has_assigned:
+            self._omits_assigned = True
+            digests.append(self.digest(_Form.CHOSEN))
+        return tuple(dict.fromkeys(digests))
+
+    def digest(self, form: _Form) -> int:
+        """Return the digest of the arguments in one form."""
+        text = self._fields((*value, form) for value in self._values).encode()
         return int.from_bytes(hashlib.blake2b(text, digest_size=DIGEST_BYTES).digest()) + 1
 
-    typed: tuple[int, ...] = ()
-    with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
-        typed = tuple(dict.fromkeys([digest(_Form.CHOSEN), digest(_Form.WHOLE)]))
-        if len(typed) == 1:  # otherwise the untyped digest includes an id that a retry makes again
-            return Digest(digest(_Form.UNTYPED if is_for_sql else _Form.STRICT), typed)
-    return Digest(UNKNOWN, typed)
+    def _fields(self, fields: Iterable[tuple[object, object, object, _Form]]) -> str:
+        """Return the text of the names and values of all fields that differ from their defaults."""
+        return _unordered(
+            f"{name!r}:{text}"
+            for name, value, default, form in fields
+            if (text := self._text(value, form)) != self._text(default, form)
+        )
 
+    def _text(self, value: Any, form: _Form) -> str:
+        """Return a text that equal values have in common, in every process."""
+        cls = type(value)
+        is_printable = _is_printable(cls)
+        if value is _ABSENT:
+            return "absent"
+        may_be_made = form is _Form.MIXED and (is_printable or cls is str)
+        if value is None or (may_be_made and _ID_OR_TIME.fullmatch(str(value))):
+            return "None"
+        if isinstance(value, enum.Enum):  # a member of a StrEnum equals its string
+            return ("" if isinstance(value, str | int) else _name(cls, form)) + self._text(
+                value.value, form
+            )
+        if isinstance(value, str):
+            return ascii(str.__str__(value))
+        if isinstance(value, bytes | bytearray):
+            return f"b{value.hex()}"
+        if isinstance(value, Decimal):  # the ratio of 1E+999999999 would take hours
+            return (
+                _number(value) if value.is_finite() and abs(value.adjusted()) < 400 else str(value)
+            )
+        if isinstance(value, numbers.Real):
+            return _number(value)
+        if isinstance(value, datetime) and value.utcoffset() is not None:
+            return str(value - datetime.fromtimestamp(0, UTC))
+        if is_printable:
+            return ascii(str(value))
+        # The first call changes a row of SQLAlchemy, and to read it may begin a transaction.
+        if is_record(cls) and not hasattr(cls, "_sa_class_manager"):
+            return _name(cls, form) + self._fields(self._parts(value, form))
+        if not isinstance(value, _BASIC_CONTAINERS if form in _UNTYPED else _CONTAINERS):
+            if form is _Form.STRICT:
+                raise InvalidType(cls.__name__)
+            self.has_other_objects = True
+            if self._with_plain and _is_data(value, set()):
+                return _name(cls, form) + self._fields(self._parts(value, form))
+            return "None"  # such as a session or a web request, which differs with each retry
+        if isinstance(value, set | frozenset):
+            return _unordered(self._text(item, form) for item in value)
+        if isinstance(value, list | tuple | deque):
+            return "[" + ",".join(self._text(item, form) for item in value) + "]"
+        return _unordered(
+            f"{self._text(key, form)}:{self._text(item, form)}" for key, item in value.items()
+        )
 
-def _fields(fields: Iterable[tuple[object, object, object, _Form]]) -> str:
-    """Return the text of the names and values of all fields that differ from their defaults."""
-    return _unordered(
-        f"{name!r}:{text}"
-        for name, value, default, form in fields
-        if (text := _text(value, form)) != _text(default, form)
-    )
+    def _parts(self, record: Any, form: _Form) -> Iterator[tuple[str, object, object, _Form]]:
+        """Yield the name, value, default and form of each field that counts in this form."""
+        cls: Any = type(record)
+        given = ()
+        if is_pydantic_model(cls):
+            given = record.model_fields_set
+            if record.model_extra and form not in _UNTYPED:
+                yield "", record.model_extra, _ABSENT, form
+        elif form in _UNTYPED and hasattr(cls, "__pydantic_fields__"):
+            raise InvalidType("0.2.0 does not know the defaults of pydantic's dataclasses")
+        for field in _record_fields(cls) if is_record(cls) else _plain_fields(record):
+            name, default, value = field.name, field.default, getattr(record, field.name, _ABSENT)
+            may_be_id = not (
+                isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or is_record(type(value))
+            )
+            self._has_assigned |= field.is_assigned
+            if form not in (_Form.CHOSEN, _Form.MIXED):
+                yield name, value, default, form
+            elif field.is_assigned and self._omits_assigned:
+                if not may_be_id:
+                    yield name, value, default, _Form.MIXED
+            elif name in given or not field.is_made:
+                yield name, value, default, _Form.MIXED if field.may_be_filled else form
+            elif not may_be_id:  # as a whole, this is neither an id nor a time
+                yield name, value, default, _Form.MIXED
 
 
 def _unordered(texts: Iterable[str]) -> str:
     return "{" + ",".join(sorted(texts)) + "}"
-
-
-def _text(value: Any, form: _Form) -> str:
-    """Return a text that equal values have in common, in every process."""
-    cls = type(value)
-    is_printable = real_class(cls).__module__.partition(".")[0] in _PRINTABLE_MODULES
-    if value is _ABSENT:
-        return "absent"
-    may_be_made = form is _Form.MIXED and (is_printable or cls is str)
-    if value is None or (may_be_made and _ID_OR_TIME.fullmatch(str(value))):
-        return "None"
-    if isinstance(value, enum.Enum):  # a member of a StrEnum equals its string
-        return ("" if isinstance(value, str | int) else _name(cls, form)) + _text(value.value, form)
-    if isinstance(value, str):
-        return ascii(str.__str__(value))
-    if isinstance(value, bytes | bytearray):
-        return f"b{value.hex()}"
-    if isinstance(value, Decimal):  # the ratio of 1E+999999999 would take hours
-        return _number(value) if value.is_finite() and abs(value.adjusted()) < 400 else str(value)
-    if isinstance(value, numbers.Real):
-        return _number(value)
-    if isinstance(value, datetime) and value.utcoffset() is not None:
-        return str(value - datetime.fromtimestamp(0, UTC))
-    if is_printable:
-        return ascii(str(value))
-    # The first call changes a row of SQLAlchemy, and to read it may begin a transaction.
-    if is_record(cls) and not hasattr(cls, "_sa_class_manager"):
-        return _name(cls, form) + _fields(_parts(value, form))
-    if not isinstance(value, _BASIC_CONTAINERS if form in _UNTYPED else _CONTAINERS):
-        if form is _Form.STRICT:
-            raise InvalidType(cls.__name__)
-        return "None"  # such as a session or a web request, which differs with each retry
-    if isinstance(value, set | frozenset):
-        return _unordered(_text(item, form) for item in value)
-    if isinstance(value, list | tuple | deque):
-        return "[" + ",".join(_text(item, form) for item in value) + "]"
-    return _unordered(f"{_text(key, form)}:{_text(item, form)}" for key, item in value.items())
 
 
 def _name(cls: type, form: _Form) -> str:
@@ -153,36 +239,68 @@ def _number(value: Any) -> str:
     return hex(numerator) if denominator == 1 else f"{numerator:#x}/{denominator:#x}"
 
 
-def _parts(record: Any, form: _Form) -> Iterator[tuple[str, object, object, _Form]]:
-    """Yield the name, value, default and form of each field that counts in this form."""
-    cls: Any = type(record)
-    given = ()
-    if is_pydantic_model(cls):
-        given = record.model_fields_set
-        if record.model_extra and form not in _UNTYPED:
-            yield "", record.model_extra, _ABSENT, form
-    elif form in _UNTYPED and hasattr(cls, "__pydantic_fields__"):
-        raise InvalidType("0.2.0 does not know the defaults of pydantic's dataclasses")
-    for name, default, is_made, may_be_filled in _declared(cls):
-        value = getattr(record, name, _ABSENT)
-        if form not in (_Form.CHOSEN, _Form.MIXED):
-            yield name, value, default, form
-        elif name in given or not is_made:
-            yield name, value, default, _Form.MIXED if may_be_filled else form
-        elif isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or is_record(type(value)):
-            yield name, value, default, _Form.MIXED  # as a whole, this is neither an id nor a time
+def _is_printable(cls: type) -> bool:
+    return real_class(cls).__module__.partition(".")[0] in _PRINTABLE_MODULES
+
+
+def _is_data(value: Any, seen: set[int]) -> bool:
+    """Check whether a value holds nothing but data, unlike a session or a web request."""
+    if isinstance(value, _SCALARS) or _is_printable(type(value)) or id(value) in seen:
+        return True
+    seen.add(id(value))
+    if isinstance(value, _CONTAINERS):
+        parts = [*value, *value.values()] if isinstance(value, Mapping) else value
+        return all(_is_data(part, seen) for part in parts)
+    if callable(value) or hasattr(type(value), "_sa_class_manager"):
+        return False
+    has_fields = is_record(type(value)) or bool(_plain_fields(value))
+    return has_fields and all(_is_data(part, seen) for part in _attributes(value).values())
+
+
+def _attributes(value: object) -> dict[str, object]:
+    """Return what an object stores. Properties are not read, because they run the user's code."""
+    slots = [name for cls in type(value).__mro__ for name in vars(cls).get("__slots__", ())]
+    stored = {name: getattr(value, name, None) for name in slots if not name.startswith("__")}
+    return stored | getattr(value, "__dict__", {})
+
+
+def _plain_fields(value: object) -> list[_Field]:
+    """Return the attributes that are named after parameters of the object's constructor."""
+    cls, attributes = type(value), _attributes(value)
+    if cls is SimpleNamespace:
+        return [_Field(name, _ABSENT, False, False, False) for name in attributes]
+    if not inspect.isfunction(cls.__init__):
+        return []
+    return [
+        _Field(name, parameter.default, False, False, _is_empty(parameter.default))
+        for parameter in signature_of(cls.__init__).parameters.values()
+        for name in (parameter.name, f"_{parameter.name}")
+        if name in attributes
+    ]
 
 
 @functools.lru_cache(maxsize=1024)
-def _declared(cls: type) -> list[tuple[str, object, bool, bool]]:
-    """Return each field's name and default, and whether a factory or else a hook may fill it."""
+def _record_fields(cls: type) -> list[_Field]:
+    """Return the fields of a class of records."""
     fields, converted = [], [it.name for it in getattr(cls, "__attrs_attrs__", ()) if it.converter]
     for field in declarations(cls):
         make = field.make_default if has_constant_default(field) else None
         default = _ABSENT if make is None else make({})
-        is_empty = default is None or (type(default) is str and not default)
+        is_empty = _is_empty(default)
         # A validator of pydantic may fill a field that the model was not given.
         is_made = makes_value(field) or (is_empty and is_pydantic_model(cls))
         has_hook = has_init_hook(cls) or field.name in converted
-        fields.append((field.name, default, is_made, is_empty and has_hook))
+        is_assigned = assigns(cls, field.name) and (is_empty or _allows_none(cls, field.name))
+        fields.append(_Field(field.name, default, is_made, is_empty and has_hook, is_assigned))
     return fields
+
+
+def _is_empty(default: object) -> bool:
+    return default is None or (type(default) is str and not default)
+
+
+def _allows_none(cls: type, name: str) -> bool:
+    try:
+        return NoneType in get_args(field_annotations(cls)[name])
+    except InvalidType:  # an annotation names a class that is imported only for type checkers
+        return False
