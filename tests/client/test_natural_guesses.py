@@ -178,6 +178,32 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
     assert not [warning for warning in caught if warning.category is RuntimeWarning]
 
 
+def test_a_lock_that_outlives_another_use_of_its_client_may_stay_unused(tmp_path):
+    """Each program keeps a lock for a case that does not arise. The first returns early, the
+    second fails on the first lock of its list, and the last outlives another lock or the client."""
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", RuntimeWarning)
+        with quorate.Client(tmp_path / "store") as client:
+            client.put("page", "cached")
+
+            def cached():
+                lock = client.lock("fill")
+                if (page := client.get("page")) is not None:
+                    return page
+                with lock:
+                    raise AssertionError
+
+            assert cached()
+            with client.lock("a"):
+                locks = [client.lock(name) for name in "abc"]
+                assert not all(lock.acquire(blocking=False) for lock in locks)
+                del locks
+            replaced = client.lock("old")
+            replaced = client.lock("new")
+        del replaced
+    assert not [warning for warning in caught if warning.category is RuntimeWarning]
+
+
 @pytest.mark.parametrize("acquires_in_thread", [False, True])
 def test_a_refused_task_does_not_hold_a_shared_blocking_lock(
     client: Client, acquires_in_thread: bool
