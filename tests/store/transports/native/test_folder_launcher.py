@@ -53,6 +53,20 @@ def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path
     asyncio.run(work())
 
 
+@pytest.mark.parametrize(
+    ("error", "attempts"),
+    [(FileNotFoundError, 1), (ConnectionRefusedError, folder_launcher.ATTEMPTS)],
+)
+def test_a_client_waits_only_for_the_successor_of_a_killed_server(error, attempts, monkeypatch):
+    """A killed server leaves its socket, and its supervisor replaces it. Without a socket, nobody
+    is about to serve the folder, and further attempts would only delay the first call."""
+    check, start = mock.Mock(side_effect=error), mock.Mock()
+    monkeypatch.setattr(folder_launcher.local_sockets, "check_listening", check)
+    monkeypatch.setattr(folder_launcher, "_start_server_once", start)
+    asyncio.run(folder_launcher.ensure_server("folder"))
+    assert (check.call_count, start.call_count) == (attempts, 1)
+
+
 def test_a_timeout_during_a_slow_start_names_the_folder(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
