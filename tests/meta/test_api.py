@@ -97,6 +97,18 @@ def test_a_client_loads_no_kernel() -> None:
     assert not {"quorate.kernel", "quorate.server", "django", "numpy", "click"} & loaded
 
 
+def test_a_client_loads_a_feature_only_when_the_program_uses_it():
+    """The unused features would take a tenth of the time of a script that makes one call."""
+
+    def features(use):
+        loaded = modules_after(f"import quorate; client = quorate.Client('127.0.0.1:1'); {use}")
+        names = "groups", "jobs.status", "keys.lease", "keys.mirror", "locks", "objects"
+        return {name for name in names if f"quorate.recipes.{name}" in loaded}
+
+    assert features("") == set()
+    assert features("lock = client.lock('a')") == {"keys.lease", "locks"}
+
+
 def test_only_a_shared_lock_loads_tempfile():
     """With the libraries for compression, it costs 6 ms. A reader's caller must load it, because
     the client's thread needs it when a child process asks for the lock."""

@@ -5,14 +5,13 @@ import inspect
 from collections.abc import Callable
 from typing import Any, cast
 
-from quorate._util.introspection import signature_of
 from quorate.errors import InvalidType
 
 
 def rejects_timeout[F: Callable[..., Any]](method: F) -> F:
     """Decorate a method with a `wait` parameter, so that the error for `timeout=` names it."""
     message = f"{method.__name__}() has no argument 'timeout'; pass wait= to limit the waiting time"
-    if "ttl" in signature_of(method).parameters:
+    if "ttl" in (method.__kwdefaults__ or ()):  # a signature would load the annotated classes
         message += ", or ttl= for the time after which the lock of a dead process expires"
 
     @functools.wraps(method)

@@ -41,6 +41,14 @@ FIRST_USES = {
     "list_objects": "client.list_objects()",
     "object": "it = client.replicated('a', Counter); it.call(Counter.add); next(it.changes())",
     "group": "with client.join_group('a', 1, messages=int) as group: group.send(1)",
+    "members": "client.members('a')",
+    "list_locks": "client.locks()",
+    "break_lock": "client.break_lock('a')",
+    "lease": "with client.lease(60) as lease: client.put('leased', '', lease=lease)",
+    "watch": "client.put('a', ''); next(client.watch('a', resync=True))",
+    "mirror": "client.mirror('settings/', dict[str, int])",
+    "atomic": "client.atomic(lambda t: t.put('a', ''))()",
+    "users": "client.users.whoami()",
     "list_jobs": "client.jobs.list()",
     "jobs": """
         ran = threading.Event()
