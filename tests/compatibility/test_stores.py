@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from campaigns.counting import stop_server
 from quorate import AsyncClient, PermissionDenied
+from quorate.admin.backups.force_new_cluster import salvage
 from quorate.admin.backups.restore import restore
 from quorate.admin.store_admin import admin_of
 from quorate.errors import UsageError
@@ -86,6 +87,14 @@ def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path
 
     unpack(version, name, tmp_path)
     assert_same(recorded(version, f"{name}.json"), beside_cluster(tmp_path, work))
+
+
+@each_version
+def test_the_data_is_saved_from_the_disks_of_a_stopped_cluster(version, tmp_path):
+    """`quorate backup --survivor` reads logs and snapshots itself, and starts no replica."""
+    unpack(version, "paxos", tmp_path)
+    saved = salvage([tmp_path / node / node for node in ("n1", "n2", "n3")], tmp_path / "scratch")
+    assert saved.store.keyspace.get(b"first/colour")[0] == b"green"
 
 
 def load_dump(version: str, database: Database) -> None:
