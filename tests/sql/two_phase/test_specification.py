@@ -3,12 +3,12 @@ is wrong."""
 
 import pytest
 
-from examples.specs import decision_counters
-from examples.specs.idempotency_keys import IdempotencyKeys
-from examples.specs.key_per_transaction import KeyPerTransaction
 from quorate.workbench import check_spec
 from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import Spec, broken_property
+from support.specs import decision_counters
+from support.specs.idempotency_keys import IdempotencyKeys
+from support.specs.key_per_transaction import KeyPerTransaction
 
 MUTANTS = decision_counters.DecisionCounters.__subclasses__() + IdempotencyKeys.__subclasses__()
 

@@ -38,8 +38,8 @@ decision is applied once and returns its first result; etcd has no sessions.
 The steps also assume that a database keeps what it has prepared or committed (`requirements` checks
 its settings); where one does not, the result is `HeuristicMixed`.
 A reader may still see one database commit before another: the commit is atomic, but not isolated.
-`examples/specs/decision_counters.py` is a model of these rules, with a mutant for each.
-`examples/specs/idempotency_keys.py` does the same for what `retries` tells its caller.
+`tests/support/specs/decision_counters.py` is a model of these rules, with a mutant for each.
+`tests/support/specs/idempotency_keys.py` does the same for what `retries` tells its caller.
 
 Where to read
 -------------

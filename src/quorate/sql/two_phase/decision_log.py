@@ -19,7 +19,7 @@ which a transaction's outcome is fixed for all of its databases.
 Why not one key for each transaction? An "aborted" key could never be deleted: a paused coordinator
 might wake up a day later, find no key, and write "committed" for branches that were rolled back. A
 decision here requires an existing, open counter, so deleting a closed one keeps late decisions out.
-`examples/specs/key_per_transaction.py` shows the other design failing.
+`tests/support/specs/key_per_transaction.py` shows the other design failing.
 
 A transaction that began before a failover or a restore may have lost its decision. If an operator
 or its own coordinator decides such a transaction, that *adoption* is recorded under a key of its

@@ -2,12 +2,12 @@
 
 import pytest
 
-from examples.specs.database_failover import DatabaseFailover
-from examples.specs.database_flush import DatabaseFlush
-from examples.specs.database_log import DatabaseLog
 from quorate.workbench import check_spec
 from quorate.workbench.modelcheck.verdict import Status
 from quorate.workbench.spec import Spec, broken_property
+from support.specs.database_failover import DatabaseFailover
+from support.specs.database_flush import DatabaseFlush
+from support.specs.database_log import DatabaseLog
 
 SPECS = DatabaseFlush, DatabaseLog, DatabaseFailover
 MUTANTS = [mutant for spec in SPECS for mutant in spec.__subclasses__()]

@@ -15,7 +15,7 @@ log, and `restarts` applies it to each start of the server. `admin` has the oper
 operators' commands need. `connection` and `sql_table` import psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 
-The design is specified in `examples/specs/database_log.py`, `database_flush.py` and
+The design is specified in `tests/support/specs/database_log.py`, `database_flush.py` and
 `database_failover.py`, and explained in docs/design/other-stores.md.
 """
 

@@ -5,10 +5,10 @@ is committed if and only if the counter reaches n. Recovery aborts a transaction
 counter. No step of the coordinator is fair, so the coordinator may pause or die anywhere, and its
 requests may arrive very late.
 
-    quorate check examples/specs/decision_counters.py
-    quorate check examples/specs/decision_counters.py --mutants
-    quorate check examples/specs/decision_counters.py --set transactions=2 --set agents=2
-    quorate check examples/specs/decision_counters.py --set participants=1
+    quorate check tests/support/specs/decision_counters.py
+    quorate check tests/support/specs/decision_counters.py --mutants
+    quorate check tests/support/specs/decision_counters.py --set transactions=2 --set agents=2
+    quorate check tests/support/specs/decision_counters.py --set participants=1
 
 A `quorate.sql.Participant` can take the place of either database. A participant has no commit
 marker. It confirms a commit by no longer listing the branch, and the decision is kept until then.

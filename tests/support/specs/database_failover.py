@@ -4,8 +4,8 @@ The standby has the queue of the lock as it was at some earlier time. After its 
 process that notices appends an *epoch change*. The old primary has stopped by then. Time passes in
 ticks, and all timers count down.
 
-    quorate check examples/specs/database_failover.py
-    quorate check examples/specs/database_failover.py --mutants
+    quorate check tests/support/specs/database_failover.py
+    quorate check tests/support/specs/database_failover.py --mutants
 
 database_log.py shows how the failover is noticed, and that the epoch change is appended first.
 """

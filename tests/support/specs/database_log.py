@@ -3,9 +3,9 @@
 A copy is modeled as the list of the entries that it has applied. Requests may arrive very late or
 twice, a process may lag for any time, and a failover may lose the end of the log.
 
-    quorate check examples/specs/database_log.py
-    quorate check examples/specs/database_log.py --mutants
-    quorate check examples/specs/database_log.py --set rollback=true
+    quorate check tests/support/specs/database_log.py
+    quorate check tests/support/specs/database_log.py --mutants
+    quorate check tests/support/specs/database_log.py --set rollback=true
 
 database_flush.py shows how entries become durable, and database_failover.py adds what keeps locks
 safe across a failover.

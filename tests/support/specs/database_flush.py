@@ -5,8 +5,8 @@ second transaction then *flushes* the log: it moves the head to the latest entry
 waits for both. Processes read only up to the head. The release of a lock is acknowledged without a
 flush, so each request first flushes what has been appended before it.
 
-    quorate check examples/specs/database_flush.py
-    quorate check examples/specs/database_flush.py --mutants
+    quorate check tests/support/specs/database_flush.py
+    quorate check tests/support/specs/database_flush.py --mutants
 
 database_log.py builds on this: its log is the entries up to the head.
 """

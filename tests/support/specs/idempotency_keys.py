@@ -4,8 +4,8 @@ Two calls with the same key make up to two attempts each. An attempt inserts the
 database that it uses, in any order, and all attempts that commit use the ledger. The response to a
 commit may be lost, and the commit may arrive very late, or never.
 
-    quorate check examples/specs/idempotency_keys.py
-    quorate check examples/specs/idempotency_keys.py --mutants
+    quorate check tests/support/specs/idempotency_keys.py
+    quorate check tests/support/specs/idempotency_keys.py --mutants
 
 An attempt commits in all of its databases or in none, as decision_counters.py shows. The model
 leaves out the deletion of keys after `idempotency_ttl`.
