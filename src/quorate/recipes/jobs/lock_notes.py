@@ -35,25 +35,21 @@ class _Obstacle(msgspec.Struct):
 async def annotate(signal: StopSignal, **fields: object) -> None:
     """Set fields in the key of a run's lock, which keeps its token and its published value.
 
-    This retries until it succeeds, or the lock is no longer held.
+    This retries until it succeeds, or the lock is no longer held. The lock must be exclusive,
+    because other processes write to the key of a reader: see `locks.ancestors`.
     """
     holder, lease = signal.contender, signal.contender.lease
     assert lease is not None
     lease.value = with_fields(lease.value, **fields)
-
-    def current_value() -> bytes:
-        published = signal.published
-        return lease.value if published is None else with_published_value(lease.value, published)
-
-    written = None
-    # The write may have overwritten a concurrent `publish`, which then changes the current value.
-    while holder.held and (value := current_value()) != written:
-        try:
-            await holder.spec.core.write(replace_leased_value(lease.key, lease.id, value))
-        except ServiceError:  # the renewal of the lease reports an outage
-            await asyncio.sleep(RETRY_S)
-        else:
-            written = value
+    while holder.held:
+        with contextlib.suppress(ServiceError):  # the renewal of the lease reports an outage
+            async with signal.writing:
+                value = lease.value
+                if signal.published is not None:
+                    value = with_published_value(value, signal.published)
+                await holder.spec.core.write(replace_leased_value(lease.key, lease.id, value))
+                return
+        await asyncio.sleep(RETRY_S)
 
 
 async def blocked_holders(core: ClientCore) -> list[BlockedHolder]:
