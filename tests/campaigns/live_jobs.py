@@ -93,7 +93,7 @@ class LiveFleet:
         """Collect the records, and tell whether each job has done a run that was due later."""
         for name, records in self.records.items():
             with contextlib.suppress(quorate.UsageError):  # the job does not exist yet
-                records.update((record.id, record) for record in self._client.jobs.runs(name))
+                records.update((it.id, it) for it in self._client.jobs.runs(name) if it.count)
         return all(
             any(it.outcome is RunOutcome.DONE and it.scheduled.timestamp() > moment for it in each)
             for each in map(dict.values, self.records.values())

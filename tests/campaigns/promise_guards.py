@@ -17,6 +17,7 @@ from quorate.recipes.jobs.record_queue import RecordQueue
 from quorate.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.recipes.jobs.shard import Shard
 from quorate.recipes.jobs.singleton import Singleton
+from quorate.recipes.jobs.state import DueRun
 from quorate.recipes.jobs.versions import JobVersions
 from quorate.recipes.jobs.worker import Worker
 from quorate.recipes.keys.lease import LeasedKey
@@ -55,6 +56,18 @@ def gives_up_its_lock(stay: Any) -> Any:
 
 def without_the_error(record: Any) -> Any:
     return lambda self, hold, context, error: record(self, hold, context, None)
+
+
+def only_after_the_last_attempt(call: Any) -> Any:
+    async def mutant(self: Worker, hold: Any, run: Any, error: BaseException) -> None:
+        if not getattr(run, "will_retry", False):
+            await call(self, hold, run, error)
+
+    return mutant
+
+
+def only_by_the_holder(store_error: Any) -> Any:
+    return lambda self, hold, context, error, change: self._worker.update_run(hold, change)
 
 
 def without_joining(outer_holds: Any) -> Any:
@@ -103,6 +116,18 @@ GUARDS = {
     ),
     "the error of an interrupted attempt is logged": by_seed(
         (ScheduledJob, "_record_interruption", without_the_error), "errors", seed=159
+    ),
+    "each attempt's error reaches on_failure": by_seed(
+        (Worker, "call_on_failure", only_after_the_last_attempt), "errors", seed=8
+    ),
+    "each attempt's error reaches the history": by_seed(
+        (DueRun, "explain", replaced_by(lambda self, reason: reason)), "errors", seed=8
+    ),
+    "an attempt that was taken over records its error": by_seed(
+        (ScheduledJob, "_store_error", only_by_the_holder), "errors", seed=907
+    ),
+    "a schedule that fails everywhere stands down": by_seed(
+        (ScheduledJob, "_must_stand_down", returns(False)), "progress", seed=50
     ),
     "a worker writes its records before it exits": by_seed(
         (RecordQueue, "flush", skipped), "errors"

@@ -25,6 +25,11 @@ class TaskSet:
         task.add_done_callback(self._tasks.discard)
         return task
 
+    async def join(self) -> None:
+        """Wait until all tasks have ended."""
+        while self._tasks:
+            await asyncio.wait(self._tasks)
+
     def cancel_soon(self) -> None:
         """Cancel all tasks, without waiting for them."""
         for task in self._tasks:

@@ -5,9 +5,9 @@ import socket
 
 import pytest
 
-from quorate import Health, HealthReason
+from quorate import AsyncClient, Health, HealthReason
 from support.recipes.jobs.shards import JOB, Fleet
-from support.simulator import World, simulate
+from support.simulator import World, simulate, start_service
 from support.waiting import eventually
 
 
@@ -144,3 +144,84 @@ async def test_a_healthy_worker_does_not_wait_out_the_backoff_of_a_broken_one(wo
     fleet.start("b", shards=1, ttl=30)
     await asyncio.sleep(3)
     assert [call.host for call in fleet.running] == ["b"]
+
+
+class Reports:
+    """Workers with scheduled jobs, which fail on the hosts in `broken`."""
+
+    def __init__(self, world: World, broken: set[str]) -> None:
+        start_service(world, ["n1"])
+        self.calls: list[tuple[str, str]] = []  # the run and the host
+        self._world = world
+        self._broken = broken
+
+    @property
+    def hosts(self) -> list[str]:
+        return [host for _, host in self.calls]
+
+    def start(self, host: str, period_s: float, jobs: int = 1, **options: object) -> None:
+        async def report(run) -> None:
+            self.calls.append((run.id, host))
+            if host in self._broken:
+                raise ConnectionError("wrong password")
+
+        async def serve() -> None:
+            async with AsyncClient() as client:
+                for number in range(jobs):
+                    client.every(period_s, name=f"report-{number}", ttl=60, **options)(report)
+                await client.run()
+
+        self._world.host(host).run(serve)
+
+    async def until(self, calls: int) -> None:
+        while len(self.calls) < calls:
+            await asyncio.sleep(1)
+
+
+@simulate(seeds=1)
+async def test_a_scheduled_job_does_not_return_to_a_worker_in_which_it_fails(world: World) -> None:
+    """The healthy worker has all six jobs, and offers the other its share. Each of those jobs then
+    loses one run, because it has only one attempt, but no second run."""
+    reports = Reports(world, {"broken"})
+    reports.start("healthy", 10, jobs=6, attempts=1)
+    await reports.until(6)
+    reports.start("broken", 10, jobs=6, attempts=1)
+    await asyncio.sleep(100)
+    lost = [run.split("/")[0] for run, host in reports.calls if host == "broken"]
+    assert 0 < len(lost) == len(set(lost))
+
+
+@simulate(seeds=1)
+async def test_the_old_release_finishes_each_run_that_fails_in_the_new_one(world: World) -> None:
+    """The new release has another option. It fails three attempts, and is back for the next run."""
+    reports = Reports(world, {"new"})
+    reports.start("old", 120)
+    await reports.until(1)
+    reports.start("new", 120, time_limit=9)
+    await reports.until(9)
+    assert reports.hosts[1:] == 2 * ["new", "new", "new", "old"]
+    assert len({run for run, _ in reports.calls[1:]}) == 2
+
+
+@simulate(seeds=1)
+async def test_the_old_schedule_gets_a_run_however_rare_its_runs_are(world: World) -> None:
+    """The first wait of the new release is only 60 s, and its run has no attempt left."""
+    reports = Reports(world, {"new"})
+    reports.start("old", 200, attempts=1)
+    await reports.until(1)
+    reports.start("new", 200, attempts=1, time_limit=9)
+    await reports.until(4)
+    assert reports.hosts == ["old", "new", "old", "new"]
+
+
+@simulate(seeds=1)
+async def test_a_new_schedule_stays_active_if_a_retry_succeeds(world: World) -> None:
+    broken = {"new"}
+    reports = Reports(world, broken)
+    reports.start("old", 20)
+    await reports.until(1)
+    reports.start("new", 10)
+    await reports.until(3)
+    broken.clear()
+    await reports.until(7)
+    assert reports.hosts == ["old", *6 * ["new"]]

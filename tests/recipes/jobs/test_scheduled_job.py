@@ -63,24 +63,87 @@ async def test_each_time_gets_one_outcome_whatever_fails(world: World, attempts:
 @simulate(seeds=1)
 async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(world: World) -> None:
     starts: list[float] = []
-    reported: list[tuple[int, str]] = []
+    reported: list[tuple[int, bool, str]] = []
 
     async def fails(_: JobRun) -> None:
         starts.append(world.now)
         raise OSError("no disk")
 
     def on_failure(run: JobRun, error: BaseException) -> None:
-        reported.append((run.attempt, str(error)))
+        reported.append((run.attempt, run.will_retry, str(error)))
 
     office = Office(world, fails)
     office.hire("w1", "w2", attempts=3, period_s=10, backoff=2, on_failure=on_failure)
-    await eventually(lambda: reported)
+    await eventually(lambda: len(reported) == 3)
     assert [round(b - a) for a, b in itertools.pairwise(starts)] == [2, 4]
-    assert reported == [(3, "no disk")]
+    assert reported == [(1, True, "no disk"), (2, True, "no disk"), (3, False, "no disk")]
     (record,) = await office.records()
     assert (record.outcome, record.attempts) == (RunOutcome.FAILED, 3)
     assert record.reason == "OSError: no disk"
     assert (await office.status()).failures == 1
+
+
+@simulate(seeds=1)
+async def test_the_record_of_a_run_that_succeeds_at_last_has_each_error(world: World) -> None:
+    async def fails_twice(run: JobRun) -> None:
+        if run.attempt < 3:
+            raise OSError(f"trouble {run.attempt}")
+
+    office = Office(world, fails_twice)
+    office.hire("w1", period_s=10, backoff=0.1)
+    await eventually(lambda: len(office.started) == 3)
+    await asyncio.sleep(1)
+    (record,) = await office.records()
+    assert record.outcome is RunOutcome.DONE
+    assert [line[-9:] for line in record.reason.splitlines()] == ["trouble 1", "trouble 2"]
+
+
+@simulate(seeds=1)
+async def test_an_error_at_a_shutdown_is_reported_and_announces_the_restart(world: World) -> None:
+    """The run has only one attempt, but a shutdown does not use that up."""
+    reported = []
+
+    async def fails_to_stop(run: JobRun) -> None:
+        if office.hosts == ["w1"]:
+            with contextlib.suppress(asyncio.CancelledError):
+                await forever(run)
+            raise OSError("cannot close")
+
+    office = Office(world, fails_to_stop)
+    options = {"attempts": 1, "on_failure": lambda run, error: reported.append(run.will_retry)}
+    office.hire("w1", period_s=10, **options)
+    await eventually(lambda: office.started)
+    office.stop("w1")
+    office.hire("w2", period_s=10, **options)
+    await asyncio.sleep(5)
+    (record,) = await office.records()
+    assert (reported, record.outcome) == ([True], RunOutcome.DONE)
+    assert "cannot close" in record.reason
+
+
+@pytest.mark.parametrize("late_s", [3, 12], ids=["while it stops", "after it was left behind"])
+@simulate(seeds=1)
+async def test_an_error_after_a_takeover_gets_a_record_of_its_own(
+    world: World, late_s: float
+) -> None:
+    """The lock is broken, and the other worker does the run. The first call is waited for 5 s."""
+    reported = []
+
+    async def fails_late(run: JobRun) -> None:
+        if run.attempt == 1:
+            with contextlib.suppress(asyncio.CancelledError):
+                await forever(run)
+            await asyncio.sleep(late_s)
+            raise OSError("too late")
+
+    office = Office(world, fails_late)
+    office.hire("w1", "w2", period_s=30, on_failure=lambda _, error: reported.append(str(error)))
+    await eventually(lambda: office.started)
+    await office.operator.break_lock("report")
+    await asyncio.sleep(late_s + 4)
+    done, late = await office.records()
+    assert (done.outcome, done.count, reported) == (RunOutcome.DONE, 1, ["too late"])
+    assert (late.id, late.count, late.reason) == (done.id, 0, "OSError: too late")
 
 
 @pytest.mark.slow

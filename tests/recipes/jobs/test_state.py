@@ -316,3 +316,23 @@ def test_a_takeover_says_why_the_run_is_retried_unless_the_worker_was_shut_down(
             state.refund(run)
         state.begin(run, Attempt(6, "another", 12))
         assert bool(run.error) != is_graceful
+
+
+def test_a_record_has_the_last_ten_different_errors_of_its_run() -> None:
+    """Of 30 attempts, each second one fails with the same error."""
+    state = job(attempts=30)
+    run = begun(state)
+    for number in range(30):
+        state.fail(run, "usual" if number % 2 else f"rare {number}", 12)
+        if state.runs:
+            state.begin(run, Attempt(6 + number, "worker", 13))
+    last, *earlier = state.new_records[0].reason.splitlines()
+    assert last == "usual"
+    assert [int(line.split()[-1]) for line in earlier] == list(range(12, 30, 2))
+
+
+def test_the_error_of_an_unfinished_run_is_recorded_when_the_job_becomes_a_singleton() -> None:
+    state = job(attempts=2)
+    state.fail(begun(state), "no disk", 12)
+    state.redefine(Definition(JobKind.SINGLETON), 2, 13)
+    assert ([record.reason for record in state.new_records], state.runs) == (["no disk"], [])

@@ -7,12 +7,16 @@ release gives up its rank, which looks like a rollback to all others, and tries 
 
 import asyncio
 import logging
+import time
 
 from quorate._util.tasks import first_of
+from quorate.recipes.jobs.status import JobKind
 from quorate.recipes.jobs.versions import JobVersions
 
 log = logging.getLogger("quorate")
 
+FALLBACK_FAILURES = 3
+"""The fewest failed calls in a row after which a release leaves the job to another."""
 FIRST_WAIT_S = 60.0
 LONGEST_WAIT_S = 3600.0
 GROWTH = 4
@@ -41,10 +45,24 @@ class Fallback:
         versions = self._versions
         count = await versions.stand_down()
         wait_s = min(FIRST_WAIT_S * GROWTH ** min(count - 1, GROWTH), LONGEST_WAIT_S)
-        message = "job %r keeps failing in this release, so another release runs it for %g s"
+        message = "job %r keeps failing in this release, so another one runs it for at least %g s"
         log.error(message, self._job, wait_s)
-        await first_of(asyncio.sleep(wait_s), versions.until_triggered(), self._until_restored())
+        await first_of(self._rest(wait_s), versions.until_triggered(), self._until_restored())
         await versions.stand_up()
+
+    async def _rest(self, wait_s: float) -> None:
+        """Wait for a time, and until a rival with a schedule has ended a run."""
+        # Otherwise a daily job would be back in the broken release long before each run.
+        versions, seen = self._versions, None
+        until = time.monotonic() + wait_s
+        while versions.has_rival:
+            if (state := versions.stored_state) and not versions.is_active(state):
+                has_run = seen not in (None, state.last_ended)
+                if has_run or state.definition.kind is not JobKind.SCHEDULE:
+                    break
+                seen = state.last_ended
+            await versions.changed.wait()
+        await asyncio.sleep(until - time.monotonic())
 
     async def _until_restored(self) -> None:
         while self._versions.has_stood_down:

@@ -160,12 +160,18 @@ class Placement:
         order = self._order()
         state.owner = order[(order.index(self._me) + 1) % len(order)]
         state.is_held = False
+        if order[0] == self._me:
+            state.avoided = self._me
 
     def share(self, state: JobState) -> None:
         """Give the job to its first worker after a run, if this worker has more than its share."""
         # The worker that starts first gets every job that is due before the others arrive.
         order = self._order()
-        if order[0] != self._me:
+        if state.avoided == self._me:
+            state.avoided = ""
+        # A broken worker has no jobs, so it would get this one back after each run. With
+        # `attempts=1`, every second run would then fail.
+        if order[0] not in (self._me, state.avoided):
             states = (job.state for job in self._registration.jobs.values())
             owners = [
                 other.owner

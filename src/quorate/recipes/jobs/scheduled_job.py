@@ -9,14 +9,16 @@ import asyncio
 import contextlib
 import logging
 import time
+from collections.abc import Callable
 from datetime import datetime
 from typing import TypeGuard
 
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import JobRun, StopReason
+from quorate.recipes.jobs.fallback import FALLBACK_FAILURES
 from quorate.recipes.jobs.invocation import describe
 from quorate.recipes.jobs.schedule import Schedule
-from quorate.recipes.jobs.state import WORKER_LOST, DueRun, JobState, storable
+from quorate.recipes.jobs.state import WORKER_LOST, DueRun, JobState
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.worker import LockHold, Worker
 from quorate.store.api.errors import LockLost, ServiceError
@@ -168,8 +170,7 @@ class ScheduledJob:
         now = self._clock.now()
 
         def finish(state: JobState, run: DueRun) -> None:
-            earlier = f"an earlier attempt failed: {run.error}" if run.error else ""
-            state.finish(run, RunOutcome.DONE, earlier, now)
+            state.finish(run, RunOutcome.DONE, "", now)
             self._worker.placement.share(state)
 
         await self._worker.update_run(hold, finish)
@@ -180,29 +181,62 @@ class ScheduledJob:
         level = logging.INFO if error is None else logging.ERROR
         message = "job %r: run %s was interrupted and will restart"
         log.log(level, message, self._name, context.id, exc_info=error)
+        if error is None:
+            await self._worker.update_run(hold, JobState.refund)
+            return
 
         def refund(state: JobState, run: DueRun) -> None:
             state.refund(run)
-            if error is not None:
-                run.error = storable(describe(error))
+            run.add_error(describe(error))
 
-        await self._worker.update_run(hold, refund)
+        context.will_retry = True
+        try:
+            await self._store_error(hold, context, error, refund)
+        finally:
+            await self._worker.call_on_failure(hold, context, error)
 
     async def _record_failure(self, hold: LockHold, context: JobRun, error: BaseException) -> None:
-        attempts = self._definition.attempts
+        worker, attempts = self._worker, self._definition.attempts
         message = "job %r: attempt %d of %d failed for run %s"
         log.error(message, self._name, context.attempt, attempts, context.id, exc_info=error)
-        now = self._clock.now()
+        now, stands_down = self._clock.now(), False
 
         def fail(state: JobState, run: DueRun) -> None:
+            nonlocal stands_down
             state.fail(run, describe(error), now)
-            self._worker.placement.pass_on(state)
+            worker.placement.pass_on(state)
+            context.will_retry = run in state.runs
+            stands_down = self._must_stand_down(state, will_retry=context.will_retry)
 
         try:
-            await self._worker.update_run(hold, fail)
+            await self._store_error(hold, context, error, fail)
+            if stands_down:
+                worker.fallback.begin()
         finally:  # even if the store is full
-            if context.attempt >= attempts:
-                await self._worker.report_failure(hold, context, error)
+            is_problem = stands_down or not context.will_retry
+            report = worker.report_failure if is_problem else worker.call_on_failure
+            await report(hold, context, error)
+
+    def _must_stand_down(self, state: JobState, *, will_retry: bool) -> bool:
+        """Return whether to leave the job to another release, after a failed attempt."""
+        # Each failure passes the job to the next worker, so all of them have had their turn. The
+        # other release then makes the remaining attempts, and the run is not lost.
+        versions = self._worker.versions
+        if not (versions.has_rival and versions.is_active(state)):
+            return False
+        fewest = FALLBACK_FAILURES if will_retry else 1
+        return state.failed_attempts >= max(fewest, len(versions.peers()))
+
+    async def _store_error(
+        self,
+        hold: LockHold,
+        context: JobRun,
+        error: BaseException,
+        change: Callable[[JobState, DueRun], None],
+    ) -> None:
+        """Store an error with `change`, or in a record of its own if the run was taken over."""
+        if not await self._worker.update_run(hold, change):
+            self._worker.record(hold, context, RunOutcome.FAILED, describe(error))
 
     async def _watch_duration(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
         """Enforce the time limit. Without one, warn about a run that delays the next run."""
@@ -236,6 +270,7 @@ def _context_of(run: DueRun, state: JobState, hold: LockHold) -> JobRun:
         scheduled=datetime.fromtimestamp(run.scheduled, zone),
         attempt=run.attempts,
         last_success=None if last is None else datetime.fromtimestamp(last, zone),
+        will_retry=state.has_attempts_left(run),
     )
 
 

@@ -42,6 +42,8 @@ LEAP_MAX_S = 60.0
 """Replaces FUTURE_MAX_S if the cursor jumped over missed times, which suggests a clock jump."""
 JITTER_MAX_S = DAY_S
 REASON_MAX = 500
+ERRORS_MAX = 10
+"""How many different errors a run keeps for its record. The default is eight attempts."""
 
 NO_WORKER = "missed: no worker was available"
 STILL_RUNNING = "missed: an earlier run had not finished"
@@ -144,6 +146,7 @@ class DueRun(msgspec.Struct, omit_defaults=True):
         is_refunded: Whether that attempt was subtracted from `attempts` at a graceful shutdown.
         error: Why the latest attempt that has ended has failed; empty if none has.
         is_suspended: Whether the job was paused after an operator had triggered this run.
+        earlier_errors: The errors before `error`, oldest first. Each text occurs only once.
     """
 
     scheduled: float
@@ -155,11 +158,24 @@ class DueRun(msgspec.Struct, omit_defaults=True):
     is_refunded: bool = False
     error: str = ""
     is_suspended: bool = False
+    earlier_errors: list[str] = []
 
     @property
     def may_be_skipped(self) -> bool:
         """Whether the run is for a scheduled time, and has never been started."""
         return self.started is None and not self.trigger
+
+    def add_error(self, reason: str) -> None:
+        """Note why the latest attempt has failed."""
+        former, self.error = [*self.earlier_errors, self.error], storable(reason)
+        others = [error for error in former if error not in ("", self.error)]
+        self.earlier_errors = others[-(ERRORS_MAX - 1) :]
+
+    def explain(self, reason: str) -> str:
+        """Return the reason for the run's outcome, and a line for each other error of the run."""
+        errors = (it for it in (*self.earlier_errors, self.error) if it not in ("", reason))
+        lines = [reason, *(f"an earlier attempt failed: {error}" for error in errors)]
+        return "\n".join(filter(None, lines))
 
     def id(self, job: str) -> str:
         """The id of this run of `job`; see `JobState.id_of`."""
@@ -211,6 +227,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         last_error: Why that run has failed; empty if it has not. Its record may have left the ring.
         layout: The current layout of a sharded job; None until a shard has started in it.
         admitted: The highest token with which a worker of a sharded job has shared the job's lock.
+        avoided: The id of a worker in which the job has failed; see `Placement.share`.
+        failed_attempts: How many attempts in a row have failed under the active definition.
     """
 
     name: str
@@ -237,6 +255,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
     last_error: str = ""
     layout: Layout | None = None
     admitted: int = 0
+    avoided: str = ""
+    failed_attempts: int = 0
 
     @property
     def schedule(self) -> Schedule:
@@ -259,12 +279,15 @@ class JobState(msgspec.Struct, omit_defaults=True):
         """Activate another version. The old schedule applies until `now`, the new one after."""
         self.collect(now)
         if definition.kind is not self.definition.kind:
+            for run in [run for run in self.runs if run.error]:  # which must reach the history
+                self.finish(run, RunOutcome.FAILED, run.error, now)
             self.runs.clear()
             self.is_held = False
         has_new_start = definition.start not in (0, self.definition.start)
         had_schedule = self.definition.kind is JobKind.SCHEDULE
         was_due_at = self.next_scheduled() if has_new_start and had_schedule else math.inf
         self.layout = None
+        self.failed_attempts = 0
         self.definition = definition
         self.generation = generation
         self._start_from(now)
@@ -471,7 +494,9 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     def has_attempts_left(self, run: DueRun) -> bool:
         """Whether `run` may start once more."""
-        return run.attempts < self.definition.attempts
+        # After `fail` has planned a retry, `on_failure` is told so. A definition with fewer
+        # attempts may become active in the meantime, and must still make that retry.
+        return run.attempt is None or run.attempts < self.definition.attempts
 
     def begin(self, run: DueRun, attempt: Attempt) -> None:
         """Record an attempt that is about to start."""
@@ -481,7 +506,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if run.started is None:
             run.started = attempt.started
         if run.attempt is not None and not run.is_refunded:
-            run.error = WORKER_LOST
+            run.add_error(WORKER_LOST)
         run.attempts += 1
         run.attempt = attempt
         run.is_refunded = False
@@ -501,9 +526,10 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def fail(self, run: DueRun, reason: str, now: float) -> None:
         """Record a failed attempt. The run is retried after a backoff if attempts remain."""
         self._cancel_refund(run)
+        self.failed_attempts += 1
         if self.has_attempts_left(run):
             run.attempt = None
-            run.error = storable(reason)
+            run.add_error(reason)
             self.retry_at = now + self.definition.retry_delay_s(run.attempts)
         else:
             self.finish(run, RunOutcome.FAILED, reason, now)
@@ -519,6 +545,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:
             self.last_success = run.scheduled
+            self.failed_attempts = 0
         record = RunRecord(
             id=self.id_of(run),
             scheduled=as_datetime(run.scheduled),
@@ -527,7 +554,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             attempts=run.attempts,
             worker=run.attempt.worker if run.attempt else "",
             outcome=outcome,
-            reason=storable(reason),
+            reason=run.explain(storable(reason)),
             triggered=bool(run.trigger),
         )
         self.new_records.append(record)

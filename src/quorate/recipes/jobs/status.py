@@ -50,10 +50,11 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         attempts: The number of attempts used.
         worker: The process of the last attempt, as "host:pid"; empty if the run was skipped.
         outcome: Whether the run succeeded, failed or was skipped.
-        reason: The exception, or why the run was skipped or stopped; otherwise empty. A run that
-            is done after a retry has the error of the attempt before.
+        reason: The exception, or why the run was skipped or stopped; otherwise empty. Further
+            lines have the errors of earlier attempts: the last ten that differ.
         triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
-        count: How many scheduled times the record stands for. Counting stops at 10,000.
+        count: How many scheduled times the record stands for. Counting stops at 10,000. It is 0
+            for the error of an attempt that ended after another worker had taken the run over.
         last_scheduled: The last scheduled time if the record stands for several; otherwise None.
     """
 

@@ -1,7 +1,7 @@
 """Compares the records of a job with what really happened. These are its promises:
 
 outcome       each scheduled time has a record, and no other time has; a changed schedule counts
-              from its next time, and two versions do not take turns
+              from its next time, and two versions do not take turns unless one keeps failing
 once          no time has two records, and a function that has completed is not called again
 id            all calls for one time have the id of its record
 done          a run is done only if a call has completed
@@ -31,6 +31,7 @@ PROMPT_S = 0.7  # for anything that has no reason to wait; less than half of any
 
 def check(plan: Plan, journal: Journal, records: Sequence[RunRecord], until: float) -> None:
     """Raise Violated unless all promises were kept for the times up to `until`."""
+    records = [record for record in records if record.count]  # the others are late errors
     records = [record for record in records if record.triggered or _first(record) <= until]
     scheduled = sorted((record for record in records if not record.triggered), key=_first)
     for earlier, later in pairwise(scheduled):
@@ -149,6 +150,19 @@ def _check_triggers(journal: Journal, records: Sequence[RunRecord]) -> None:
             raise Violated("trigger", f"no run follows {trigger}")
 
 
+def _first_fallback(plan: Plan, journal: Journal) -> float:
+    """Return the time from which a version may have left the job to another, after failures."""
+    failed = [call for call in journal.calls if _has_failed(plan, call)]
+    for count, call in enumerate(failed, 1):
+        # The registration of a worker may outlast the request to stop it.
+        recently = call.start - plan.grace_s - plan.ttl_s, call.end + PROMPT_S
+        others = (stint for stint in journal.stints if stint.version != call.stint.version)
+        has_rival = any_overlap(others, *recently) or not journal.is_calm(*recently)
+        if has_rival and (count >= 3 or call.attempt == plan.attempts):
+            return call.start
+    return math.inf
+
+
 class _Timetable:
     """Looks for a sequence of versions in force that explains exactly the recorded times.
 
@@ -160,6 +174,7 @@ class _Timetable:
     def __init__(self, plan: Plan, journal: Journal) -> None:
         self._versions = plan.versions
         self._journal = journal
+        self._first_fallback = _first_fallback(plan, journal)
 
     def check(self, records: Sequence[RunRecord], until: float) -> None:
         before = self._journal.stints[0].start
@@ -205,7 +220,7 @@ class _Timetable:
         start -= PROMPT_S
         stints = self._journal.stints
         present = [stint for stint in stints if stint.overlaps(start, end)]
-        if not self._journal.is_calm(start, end):
+        if not self._journal.is_calm(start, end) or end >= self._first_fallback:
             return {former, *(stint.version for stint in present)}
 
         def is_only_worker(version: Version, time: float) -> bool:

@@ -5,9 +5,9 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from quorate import JobRun, ShardRun
+from quorate import ShardRun
 from support.system.promises.journal import Note
-from support.system.promises.scenario import JOB, PERIOD_S, TTL_S, Mode, Scenario, Worker
+from support.system.promises.scenario import JOB, TTL_S, Mode, Scenario, Worker
 
 ATTEMPTS = 2
 GRACE_S = 3.0
@@ -52,11 +52,10 @@ class CallNotes:
             self._note("work", self.id, now)
         return result
 
-    def error(self, *, is_stopping: bool = False) -> OSError:
+    def error(self) -> OSError:
         """Return an exception for the function to raise."""
         text = f"error of {self.id}"
-        is_retried = isinstance(self.run, JobRun) and (is_stopping or self.run.attempt < ATTEMPTS)
-        self._note("fail", self.id, text, is_retried)
+        self._note("fail", self.id, text)
         return OSError(text)
 
 
@@ -67,7 +66,7 @@ def define_job(
     options = {"ttl": TTL_S, "on_failure": on_failure}
     if scenario.kind == "scheduled":
         function.__name__, function.__module__ = JOB, worker.module
-        client.every(PERIOD_S, attempts=ATTEMPTS, **options)(function)
+        client.every(worker.period_s, attempts=ATTEMPTS, **options)(function)
     elif worker.shards:
         client.sharded(JOB, shards=worker.shards, **options)(function)
     else:

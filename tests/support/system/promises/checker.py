@@ -79,7 +79,6 @@ class Checker:
         self._faulty: set[str] = set()  # those that still are
         self._silenced: set[str] = set()  # those that may have ended before they could report
         self._broken: set[str] = set()  # the calls whose lock was broken in a connected worker
-        self._has_broken = False
         self._is_paused = False
         self._background = TaskSet()
 
@@ -168,7 +167,6 @@ class Checker:
     async def _break(self, lock: str) -> None:
         holders = [call for call in self._working(time.time() - RECENT_S) if call.lock == lock]
         if await self._stage.client.break_lock(lock):
-            self._has_broken = True
             self._broken.update(call.id for call in holders[-1:])
 
     async def _take_the_lock(self) -> None:
@@ -309,7 +307,7 @@ class Checker:
 
     async def _check_errors(self) -> None:
         """Stop all workers, which is one more occasion for an error, and wait for the reports."""
-        self._struck, struck = set(), self._struck  # all have recovered
+        self._struck = set()  # all have recovered
         for name in list(self._live):
             self._end(name, self._stage.stop)
         await asyncio.sleep(2 * TICK_S)
@@ -318,18 +316,16 @@ class Checker:
         errors = [it for it, call in journal.errors.items() if call.worker not in self._silenced]
 
         async def complaint() -> list[str]:
-            # The one record of a scheduled run has only the last error, or that of a lost worker.
-            final = [error for error in errors if error not in journal.retried]
-            is_lost = self._scenario.kind == "scheduled" and (struck or self._has_broken)
-            places = {"log": errors, "on_failure": final, "history": [] if is_lost else final}
             return [
                 f"{error!r} has not reached {place}"
-                for place, expected in places.items()
-                for error in expected
+                for place in ("log", "on_failure", "history")
+                for error in errors
                 if not any(error in text for text in journal.reports.get(place, ()))
             ]
 
         if errors:
+            if self._scenario.kind == "scheduled":  # a run gets its record when it has an outcome
+                self._deploy(Worker())
             await self._until("errors", complaint)
 
     def _check_nesting(self) -> None:

@@ -54,7 +54,6 @@ class Journal:
     Attributes:
         calls: The calls by id, in the order of their starts.
         errors: The call of each exception that a function has raised, by its unique text.
-        retried: Those exceptions after which a scheduled run was due for another attempt.
         reports: The texts that have reached the "log", "on_failure" and the "history".
         problems: The subjects of the present health problems, by worker.
         answers: How each request for a lock that the caller already held has ended.
@@ -63,7 +62,6 @@ class Journal:
 
     calls: dict[str, Call] = field(default_factory=dict)
     errors: dict[str, Call] = field(default_factory=dict)
-    retried: set[str] = field(default_factory=set)
     reports: dict[str, set[str]] = field(default_factory=dict)
     problems: dict[str, list[str]] = field(default_factory=dict)
     answers: list[tuple[str, str, str]] = field(default_factory=list)
@@ -81,10 +79,8 @@ class Journal:
     def hang(self, id: str) -> None:
         self.calls[id].hangs = True
 
-    def fail(self, id: str, text: str, is_retried: bool) -> None:
+    def fail(self, id: str, text: str) -> None:
         self.errors[text] = self.calls[id]
-        if is_retried:
-            self.retried.add(text)
 
     def report(self, place: str, text: str) -> None:
         self.reports.setdefault(place, set()).add(text)

@@ -53,12 +53,14 @@ class Worker:
         is_broken: Whether the function always raises, as with a wrong password.
         module: The module of a scheduled job's function, whose name is the name of the job.
         mode: How the process takes the lock, if the scenario has no job.
+        period_s: The interval of a scheduled job.
     """
 
     shards: int = 0
     is_broken: bool = False
     module: str = "shop"
     mode: Mode = "exclusive"
+    period_s: float = PERIOD_S
 
 
 @dataclass(frozen=True)
@@ -117,6 +119,7 @@ _MAINTENANCE: tuple[Action, ...] = "pause", "take the lock", "stall", "break"
 def draw_scenario(seed: int) -> Scenario:
     """Return the scenario of a seed."""
     draw = random.Random(f"{seed} scenario")
+    schedules = random.Random(f"{seed} schedules")
     kind: Kind = draw.choice(("continuous", "continuous", "continuous", "scheduled", "lock"))
     usual_shards = draw.choice((0, 0, 2, 3, 4))
 
@@ -126,7 +129,8 @@ def draw_scenario(seed: int) -> Scenario:
             return Worker(mode=draw.choice(("exclusive", "shared", "shared", "semaphore")))
         is_broken = draw.random() < 0.25
         if kind == "scheduled":
-            return Worker(is_broken=is_broken, module="search" if differs else "shop")
+            period_s = PERIOD_S + (schedules.random() < unusual)
+            return Worker(0, is_broken, "search" if differs else "shop", period_s=period_s)
         return Worker(draw.choice((0, 2, 3)) if differs else usual_shards, is_broken)
 
     workers = tuple(draw_worker(0.1) for _ in range(draw.choice((1, 2, 2, 3))))

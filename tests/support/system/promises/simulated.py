@@ -142,14 +142,14 @@ class _Program:
                 self._tasks.spawn(self._work(call, None))
             case "raises sometimes" if stage.is_troubled and random.random() < 0.6:
                 await self._work(call, random.choice((0, 1, 5)))
-                raise call.error(is_stopping=call.run.interrupted)
+                raise call.error()
             case "raises in shard 0" if call.shard == 0:
                 raise call.error()
             case "raises while it stops":
                 with contextlib.suppress(asyncio.CancelledError):
                     await self._work(call, ticks)
                 if call.run.interrupted:
-                    raise call.error(is_stopping=True)
+                    raise call.error()
             case "hangs once" if not stage.has_hung:
                 stage.has_hung = True
                 await self._hang(call)

@@ -28,6 +28,11 @@ TABLE = {
     "a broken release": Scenario(
         "continuous", (SHARDS,), steps=_steps(Worker(shards=3, is_broken=True), "await an error")
     ),
+    "a broken release with another schedule": Scenario(
+        "scheduled",
+        (Worker(),),
+        steps=_steps(Worker(is_broken=True, period_s=4.0), "await an error"),
+    ),
     "a shard that fails everywhere": Scenario("continuous", (SHARDS, SHARDS), "raises in shard 0"),
     "a thread is paused": Scenario(
         "continuous", (SINGLETON,), "leaves a task", steps=_steps("pause")

@@ -131,13 +131,13 @@ class _Program:
                 _in_thread(self._work, call, None)
             case "raises sometimes" if not (self._folder / "calm").exists():
                 self._work(call, random.choice((0, 1, 5)))
-                raise call.error(is_stopping=call.run.interrupted)
+                raise call.error()
             case "raises in shard 0" if call.shard == 0:
                 raise call.error()
             case "raises while it stops":
                 self._work(call, ticks)
                 if call.run.interrupted:
-                    raise call.error(is_stopping=True)
+                    raise call.error()
             case "hangs once" if self._is_first():
                 self._note("hang", call.id)
                 while True:
