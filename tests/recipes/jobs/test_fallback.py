@@ -203,6 +203,7 @@ async def test_the_old_release_finishes_each_run_that_fails_in_the_new_one(world
     assert len({run for run, _ in reports.calls[1:]}) == 2
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_old_schedule_gets_a_run_however_rare_its_runs_are(world: World) -> None:
     """The first wait of the new release is only 60 s, and its run has no attempt left."""
