@@ -14,7 +14,6 @@ from aiohttp.web import RequestHandler
 
 from campaigns.hostile.short_connections import ports_of
 from quorate._util import tls
-from quorate._util.garbage_collection import gc_disabled
 from quorate._util.scheduling import Meter
 from quorate.admin.dashboard.server import DashboardServer
 from quorate.admin.setup.local_cluster_configs import prepare
@@ -27,6 +26,7 @@ from quorate.server.etcd.json_gateway import JsonSession
 from quorate.server.native import NativeConnection
 from quorate.server.replica import Server
 from quorate.store.config.files import load_config
+from quorate.workbench.garbage_collection import gc_disabled
 from support.waiting import eventually
 
 HTTP_2 = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0\0\x10"

@@ -11,8 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Message, NodeId, Receive, Timeout, World
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.sim import Faults
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.network import Links

@@ -19,7 +19,6 @@ from campaigns.histories.paxos_host import Environment, Host, Volume
 from campaigns.histories.paxos_invariants import voting_disks
 from campaigns.histories.paxos_scenes import Scene, Stage, miss_leader, receive
 from campaigns.histories.paxos_stores import Stores
-from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Flexible, Majority, Message, NodeId
 from quorate.properties.log import Decided
 from quorate.protocols.paxos.multi_paxos import (
@@ -49,6 +48,7 @@ from quorate.protocols.paxos.reconfigurable_paxos import (
 )
 from quorate.protocols.paxos.reconfigurable_paxos.admission import Admission
 from quorate.protocols.paxos.reconfigurable_paxos.disk import INCARNATIONS_MAX
+from quorate.workbench.garbage_collection import gc_disabled
 
 ACTIONS = 40
 SIZES = ((1, 3), (2, 4), (3, 3), (3, 3), (3, 4), (3, 5), (4, 4), (5, 5), (5, 5))

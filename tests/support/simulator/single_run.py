@@ -15,8 +15,8 @@ from pathlib import Path
 import msgspec
 
 from quorate._platform.requirements import require_unix
-from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
+from quorate.workbench.garbage_collection import gc_disabled
 from support.simulator import syscalls
 from support.simulator.event_queue import BypassWarning, WorldEvent
 from support.simulator.faults import Fault

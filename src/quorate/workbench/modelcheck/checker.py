@@ -9,11 +9,11 @@ from typing import Any, cast
 
 import msgspec
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World
 from quorate.kernel.handler_coverage import forget, noted
 from quorate.kernel.process import messages_of
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.lint.world_warnings import find_warnings

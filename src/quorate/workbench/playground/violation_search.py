@@ -4,7 +4,6 @@ from importlib.util import find_spec
 
 import msgspec
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel import (
     Crash,
@@ -18,6 +17,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.events import core
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded

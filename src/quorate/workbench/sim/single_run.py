@@ -2,10 +2,10 @@
 
 import msgspec
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Header, Trace, World
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_schedule import Act, conduct
 from quorate.workbench.sim.faults import Faults

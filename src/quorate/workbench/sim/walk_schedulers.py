@@ -9,8 +9,8 @@ from collections.abc import Callable, Collection, Hashable
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Network, NodeId, World
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.sim.walk import Allowance, Armed, Link, Progress, Walk
 from quorate.workbench.sim.wave_scheduler import GuessedRoles, waves
 

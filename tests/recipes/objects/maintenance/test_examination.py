@@ -10,7 +10,6 @@ import msgspec
 import pytest
 
 from quorate import AsyncClient, IncompatibleVersion
-from quorate._util.cpu_limit import call_with_cpu_limit
 from quorate.admin.dashboard import views
 from quorate.admin.doctor.objects import diagnose_objects, read_usages
 from quorate.admin.objects.object_check import CheckStatus, check_object
@@ -20,6 +19,7 @@ from quorate.recipes.codec.schema import Class, ClassRef, Schema
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import ObjectTransaction, Request, SetValue
 from quorate.recipes.objects.maintenance import control, examination
+from quorate.recipes.objects.maintenance.cpu_limit import call_with_cpu_limit
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD, StoredSchema
 from quorate.recipes.state_machines.listing import ListedObject

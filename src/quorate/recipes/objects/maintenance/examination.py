@@ -8,9 +8,9 @@ import asyncio
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from quorate._util.cpu_limit import CpuLimitExceeded, call_with_cpu_limit
 from quorate._util.threads import THREADS
 from quorate.errors import QuorateError
+from quorate.recipes.objects.maintenance.cpu_limit import CpuLimitExceeded, call_with_cpu_limit
 from quorate.store.api.items import Item
 
 

@@ -6,9 +6,9 @@ from typing import Any, cast
 
 from msgspec.structs import replace
 
-from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel.property import truth
+from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared

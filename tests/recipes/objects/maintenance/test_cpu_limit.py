@@ -5,8 +5,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from quorate._util import cpu_limit
-from quorate._util.cpu_limit import CpuLimitExceeded, call_with_cpu_limit
+from quorate.recipes.objects.maintenance import cpu_limit
+from quorate.recipes.objects.maintenance.cpu_limit import CpuLimitExceeded, call_with_cpu_limit
 
 
 class Clocks:

@@ -8,7 +8,7 @@ import pytest
 PROGRAM = """
 import concurrent.futures, threading, types
 from concurrent.futures import process, thread
-from quorate._util import exit_hooks
+from quorate.client.blocking import exit_hooks
 
 def stop():
     exit_hooks.unregister(stop)

@@ -2,7 +2,7 @@
 
 import msgspec
 
-from quorate._util.json_preview import json_preview
+from quorate.recipes.objects.maintenance.json_preview import json_preview
 
 
 def test_a_preview_may_end_anywhere() -> None:
