@@ -34,7 +34,7 @@ def small_window() -> Iterator[None]:
         yield
 
 
-def claims(site: PbftSite, name: str, **false: Any) -> None:
+def misreports(site: PbftSite, name: str, **false: Any) -> None:
     """Let a replica send a label with these false fields."""
     check: Any = site.servers[name][site.mounted[name]].replicator.store_check
     true_label = check._current_label
@@ -53,8 +53,8 @@ def problem(site: PbftSite, name: str) -> str:
 @on_site
 async def test_a_faulty_primary_cannot_undo_a_write_with_an_empty_disk(site: PbftSite) -> None:
     """n1 leaves n4 out of a write. n3 then loses its disk, and n1 returns to its state from before
-    the write. Only n2 still has the write, so its claim alone must keep n3 from voting. The cluster
-    then has two faults, and stops instead of serving the old value."""
+    the write. Only n2 still has the write, so its report alone must keep n3 from voting. The
+    cluster then has two faults, and stops instead of serving the old value."""
     site.store_id = await site.create_store(PRODUCTION)
     await asyncio.sleep(1)
     directory = site.world.host("n1").directory
@@ -97,10 +97,10 @@ async def test_a_copy_beside_originals_votes_again_and_the_cluster_calms_down(
 
 @pytest.mark.slow
 @on_site
-async def test_a_false_claim_is_named_and_ends_with_its_replica(site: PbftSite) -> None:
-    """The members request one batch for each label, and do not hurry towards a false claim."""
+async def test_a_false_report_is_named_and_ends_with_its_replica(site: PbftSite) -> None:
+    """The members request one batch for each label, and do not hurry towards a false report."""
     site.store_id = await site.create_store(PRODUCTION)
-    claims(site, "n4", prepared=(1 << 64) - 1)
+    misreports(site, "n4", prepared=(1 << 64) - 1)
     site.mount(["n3"], Volume.NONE)
     await asyncio.sleep(3)
     assert replica(site, "n2").state.seq < 80
@@ -114,7 +114,7 @@ async def test_a_false_claim_is_named_and_ends_with_its_replica(site: PbftSite) 
 
 @pytest.mark.slow
 @on_site
-async def test_status_names_the_replica_whose_claim_is_missing(site: PbftSite) -> None:
+async def test_status_names_the_replica_whose_report_is_missing(site: PbftSite) -> None:
     site.store_id = await site.create_store(PRODUCTION)
     site.world.host("n4").crash()
     site.mount(["n3"], Volume.NONE)
@@ -222,7 +222,7 @@ async def test_a_faulty_first_replica_cannot_make_an_empty_disk_vote(site: PbftS
     async with AsyncClient(site.members, timeout=20) as client:
         await client.put("invoice", "paid")
     await asyncio.sleep(1)
-    claims(site, "n1", stage=Stage.FOUNDER, prepared=0)
+    misreports(site, "n1", stage=Stage.FOUNDER, prepared=0)
     site.world.host("n4").isolate()
     site.mount(["n3"], Volume.NONE)
     await asyncio.sleep(3)
@@ -232,7 +232,7 @@ async def test_a_faulty_first_replica_cannot_make_an_empty_disk_vote(site: PbftS
 @pytest.mark.slow
 def test_a_founder_that_has_missed_the_restore_names_the_replica_that_it_needs() -> None:
     """n4 meets only n1 and crashes. The others finish the restore and order a write. n4 cannot tell
-    that from a lie of n1 to a replaced disk, so it needs all three claims, and n2 is down."""
+    that from a lie of n1 to a replaced disk, so it needs all three reports, and n2 is down."""
 
     async def start(world: World) -> None:
         site = RestoredSite(world)

@@ -8,8 +8,8 @@ A server that hangs keeps its lock, so another process kills it. The lock is nev
 bypassed: a server that was merely suspended could resume and append to the log while its successor
 does the same, and overwrite acknowledged writes. The kernel releases the lock only when its holder
 has exited. So that a busy server is not mistaken for a hung one, a separate thread responds to
-health checks on the socket `alive`. The lock works only within one kernel, and `folder_claim` keeps
-other kernels out.
+health checks on the socket `alive`. The lock works only within one kernel, and `folder_marker`
+keeps other kernels out.
 
 A client that finds a server of an older release starts a process with the argument `replace`. That
 process asks the server to stop, and takes over. Clients reconnect as after a crash, and keep their
@@ -38,7 +38,7 @@ lazy from msgspec.structs import replace
 from quorate._platform import file_locks, local_sockets, processes
 from quorate._platform.files import protect_entries
 from quorate._util.files import open_file
-from quorate.server.folder_claim import ServedElsewhere, claimed, remove_abandoned_claims
+from quorate.server.folder_marker import ServedElsewhere, marked, remove_abandoned_markers
 from quorate.store.api.folder_layout import (
     DATA_PREFIX,
     EMBEDDED,
@@ -227,7 +227,7 @@ def _run_server(folder: Path, lock: int) -> None:
         handlers=[stderr_handler("%(asctime)s %(levelname)s %(name)s: %(message)s")]
     )
     try:
-        with claimed(folder, lock):
+        with marked(folder, lock):
             start_health_thread(folder)
             run(serve(folder, lock))
     except ServedElsewhere as error:
@@ -250,7 +250,7 @@ def _run_embedded(folder: Path, lock: int) -> None:
         return
     try:
         _redirect_output(folder, (STDERR,))  # the client would take a log message for an error
-        with claimed(folder, lock):
+        with marked(folder, lock):
             start_health_thread(folder)
             replica = EmbeddedReplica(resolve(None), os.environ[NODE_VARIABLE], folder)
             replica.run(on_settled=lambda: _redirect_output(folder))
@@ -281,7 +281,7 @@ def main(path: Path, *, replaces: bool = False, is_embedded: bool = False) -> No
     """Serve a folder in a child process, and replace the child if it is killed."""
     try:
         folder, lock = enter_folder(path)
-        remove_abandoned_claims(folder, lock)
+        remove_abandoned_markers(folder, lock)
         if replaces:
             _displace_older_server(folder)
         if not acquire_folder(folder, lock):

@@ -8,7 +8,7 @@ from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
 from quorate.server import folder_daemon
 from quorate.server.embedded_replica import EmbeddedReplica
-from quorate.server.folder_claim import claimed, remove_abandoned_claims
+from quorate.server.folder_marker import marked, remove_abandoned_markers
 from quorate.store.api.attachment import Attach, encode_line
 from quorate.store.api.folder_layout import SOCKET, lock_directory
 from quorate.store.config.connection_string import ConnectionString
@@ -30,11 +30,11 @@ def run_permanent(connection: ConnectionString, log_format: LogFormat | None) ->
         )
 
     path = prepare_folder(connection, node)
-    with contextlib.ExitStack() as claim:
+    with contextlib.ExitStack() as marker:
         with explain_os_errors(f"cannot use the folder {path}"):
             make_directory(path)
             folder, lock = folder_daemon.enter_folder(path)
-            remove_abandoned_claims(folder, lock)
+            remove_abandoned_markers(folder, lock)
             with lock_directory(folder):  # keeps the programs from starting their replica again
                 _ask_to_end(folder, connection)
                 if not folder_daemon.acquire_folder(folder, lock):
@@ -42,7 +42,7 @@ def run_permanent(connection: ConnectionString, log_format: LogFormat | None) ->
                         f"process {file_locks.holder(lock)} already runs the replica {node}; stop "
                         "that process first"
                     )
-            claim.enter_context(claimed(folder, lock))
+            marker.enter_context(marked(folder, lock))
             folder_daemon.start_health_thread(folder)
             replica = EmbeddedReplica(connection, node, folder, is_permanent=True)
         replica.run(log_format=log_format)

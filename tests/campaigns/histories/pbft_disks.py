@@ -1,8 +1,8 @@
 """Long histories of PBFT in which correct replicas lose their disks, beside a faulty replica.
 
 One replica at a time restarts on an empty disk, or on an earlier copy of its own. This module plays
-the host: it lets that replica abstain, collects the claims, and tells it when to vote again. The
-faulty replica claims to have nothing, and can reuse all that the former disk has sent.
+the host: it lets that replica abstain, collects the reports, and tells it when to vote again. The
+faulty replica reports no progress, and can reuse all that the former disk has sent.
 """
 
 import random
@@ -39,7 +39,7 @@ class Cluster(pbft.Cluster):
         self._group: m.Group = self._history.replicas[0].actor.group  # type: ignore[attr-defined]
         self._abstainer: NodeId | None = None
         self._former_stable = 0  # the stable checkpoint of the abstainer's former disk
-        self._claims: dict[NodeId, int] = {}
+        self._reports: dict[NodeId, int] = {}
         self._copies: dict[NodeId, list[Replica]] = defaultdict(list)
         history = self._history
         history.on_arrival = self._on_arrival
@@ -71,7 +71,7 @@ class Cluster(pbft.Cluster):
         history.reached["copied disks" if is_copy else "emptied disks"] += 1
         self._abstainer = node.me
         self._former_stable = node.actor.stable_seq
-        self._claims = {}
+        self._reports = {}
         self._ledger.forget_disk(node.me)
         node.forget()
         node.undurable.clear()
@@ -81,16 +81,16 @@ class Cluster(pbft.Cluster):
         history.simulation.take(node, Start(recovered=is_copy))
         for peer in history.replicas:
             if peer is not node:
-                history.within(20, partial(self._note_claim, peer))
+                history.within(20, partial(self._note_report, peer))
         # A rejoin needs the votes of all others, so it hardly ends unless the faults rest.
         history.within(history.draw.choice((0, 0, 300, 3000)), self._rest)
 
     def _rest(self) -> None:
         self._history.is_resting = self._abstainer is not None
 
-    def _note_claim(self, peer: Any) -> None:
+    def _note_report(self, peer: Any) -> None:
         is_faulty = peer.me == self._adversary.me
-        self._claims[peer.me] = 0 if is_faulty else rejoining.claim_of(peer.actor)
+        self._reports[peer.me] = 0 if is_faulty else rejoining.progress_of(peer.actor)
 
     def _step_replica(self, before: Replica, event: Any) -> tuple[Replica, tuple[Effect, ...]]:
         if before.me != self._abstainer:
@@ -126,9 +126,9 @@ class Cluster(pbft.Cluster):
         self._history.deliver(Packet(name, name, m.Abstain(False)))
 
     def _may_vote(self, replica: Replica) -> bool:
-        claimant = rejoining.deciding_claimant(replica.group, self._claims)
-        if claimant is None or replica.host.restoring:
+        reporter = rejoining.deciding_reporter(replica.group, self._reports)
+        if reporter is None or replica.host.restoring:
             return False
-        claim = self._claims[claimant]
-        require(claim >= self._former_stable, "the claim reaches the former stable checkpoint")
-        return replica.stable_seq >= rejoining.voting_checkpoint(replica.group, claim)
+        report = self._reports[reporter]
+        require(report >= self._former_stable, "the report reaches the former stable checkpoint")
+        return replica.stable_seq >= rejoining.voting_checkpoint(replica.group, report)

@@ -272,7 +272,7 @@ def derived_values() -> dict[str, Any]:
             idempotency.DEFAULT_MARK_S,
         ],
         "token that expires": with_expiry("qrt_00", 1_800_000_000.5),
-        "prefix of a folder's claim": folder_layout.CLAIM_PREFIX,
+        "prefix of a folder's claim": folder_layout.MARKER_PREFIX,
         "signature in a copied store": _signature_under(StoreHistory(8, 7, 7).scope),
     }
     return meaning(values) | enumerations()

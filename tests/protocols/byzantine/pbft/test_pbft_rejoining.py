@@ -25,8 +25,8 @@ from quorate.protocols.byzantine.pbft.messages import (
 )
 from quorate.protocols.byzantine.pbft.new_view import bodies_of, choose
 from quorate.protocols.byzantine.pbft.rejoining import (
-    claim_of,
-    deciding_claimant,
+    deciding_reporter,
+    progress_of,
     voting_checkpoint,
 )
 from quorate.protocols.byzantine.pbft.state import Snapshot, Vote, digest
@@ -61,7 +61,7 @@ def stabilize(table: Cast, node: str, seq: int) -> list[Send]:
 
 
 @pytest.mark.parametrize(
-    ("count", "claims", "expected"),
+    ("count", "reports", "expected"),
     [
         (4, {"r1": 0, "r2": 9}, None),
         (4, {"r1": 0, "r2": 9, "r4": 0}, "r2"),  # r1 may lie, and r4 may lag
@@ -70,17 +70,17 @@ def stabilize(table: Cast, node: str, seq: int) -> list[Send]:
         (7, {"r1": 0, "r2": 9, "r4": 0, "r5": 7, "r6": 10**9, "r7": 8}, "r2"),  # five without r6
     ],
 )
-def test_the_highest_claim_of_the_lowest_quorum_decides(
-    count: int, claims: dict[str, int], expected: str | None
+def test_the_highest_report_of_the_lowest_quorum_decides(
+    count: int, reports: dict[str, int], expected: str | None
 ) -> None:
-    assert deciding_claimant(group_of(count, True, 2, 4, 0, True), claims) == expected
+    assert deciding_reporter(group_of(count, True, 2, 4, 0, True), reports) == expected
 
 
-@pytest.mark.parametrize(("claim", "expected"), [(0, 10), (1, 10), (2, 12), (2**64, 2**62 + 10)])
+@pytest.mark.parametrize(("report", "expected"), [(0, 10), (1, 10), (2, 12), (2**64, 2**62 + 10)])
 def test_a_new_disk_votes_at_the_first_checkpoint_beyond_two_windows(
-    claim: int, expected: int
+    report: int, expected: int
 ) -> None:
-    assert voting_checkpoint(GROUP, claim) == expected
+    assert voting_checkpoint(GROUP, report) == expected
 
 
 @pytest.mark.parametrize(
@@ -91,8 +91,8 @@ def test_a_new_disk_votes_at_the_first_checkpoint_beyond_two_windows(
         {"checkpoints": Map({2: Snapshot(2)})},
     ],
 )
-def test_a_claim_covers_what_is_prepared_executed_or_stable(progress: dict[str, Any]) -> None:
-    assert claim_of(replace(cast().actors["r2"], **progress)) == 2
+def test_a_report_covers_what_is_prepared_executed_or_stable(progress: dict[str, Any]) -> None:
+    assert progress_of(replace(cast().actors["r2"], **progress)) == 2
 
 
 # Abstaining.

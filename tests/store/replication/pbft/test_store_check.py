@@ -183,13 +183,13 @@ def test_an_oversized_message_is_dropped_before_its_signatures_are_verified(tmp_
     assert check.filter("n2", sent) == sent[:1]
 
 
-def learner_with_claims(directory: Path, *claims: int) -> LoneReplica:
-    """The learner n1, to which members with these claims have connected."""
+def learner_with_reports(directory: Path, *reports: int) -> LoneReplica:
+    """The learner n1, to which members with these reports have connected."""
     replica = replica_at(directory, LEARNER)
     for peer in PEERS:
-        shake_hands(replica, peer, BLANK)  # ends the claim that `LoneReplica` has made for it
-    for peer, claim in zip(PEERS, claims, strict=False):
-        shake_hands(replica, peer, replace(MEMBER, prepared=claim))
+        shake_hands(replica, peer, BLANK)  # ends the report that `LoneReplica` has made for it
+    for peer, report in zip(PEERS, reports, strict=False):
+        shake_hands(replica, peer, replace(MEMBER, prepared=report))
     return replica
 
 
@@ -198,40 +198,40 @@ def shake_hands(replica: LoneReplica, peer: str, label: StoreLabel) -> None:
     assert replica.replicator.store_check.admits(peer, b"a label", msgpack.encode(label))
 
 
-def votes_at(replica: LoneReplica, stable: int, claim: int = 10**6, **more: Any) -> bool:
+def votes_at(replica: LoneReplica, stable: int, report: int = 10**6, **more: Any) -> bool:
     """Whether the replica votes at a stable checkpoint, after a later label of n2."""
     checkpoints = Map({stable: Snapshot(stable)})
     replica.node.actor = replace(replica.node.actor, checkpoints=checkpoints, **more)
-    replica.replicator.on_message("n2", replace(MEMBER, prepared=claim))
+    replica.replicator.on_message("n2", replace(MEMBER, prepared=report))
     return replica.replicator.store_check.own.votes
 
 
-def test_a_learner_votes_two_windows_beyond_the_highest_claim(tmp_path: Path) -> None:
+def test_a_learner_votes_two_windows_beyond_the_highest_report(tmp_path: Path) -> None:
     """300 + 2 × 512 lies between the checkpoints 1,280 and 1,536. That n2 has gone on since its
     handshake changes nothing."""
-    replica = learner_with_claims(tmp_path, 300, 0, 0)
+    replica = learner_with_reports(tmp_path, 300, 0, 0)
     assert not votes_at(replica, 1280)
     assert not votes_at(replica, 1536, host=replica.node.actor.host.restore())
     assert votes_at(replica, 1536, host=replica.node.actor.host.done())
     assert replica.submitted(Abstain) == [Abstain(False)]
 
 
-def test_a_label_from_an_old_queue_does_not_lower_a_claim(tmp_path: Path) -> None:
-    assert not votes_at(learner_with_claims(tmp_path, 300, 0, 0), 1280, claim=0)
+def test_a_label_from_an_old_queue_does_not_lower_a_report(tmp_path: Path) -> None:
+    assert not votes_at(learner_with_reports(tmp_path, 300, 0, 0), 1280, report=0)
 
 
 @pytest.mark.parametrize("label", [LEARNER, OTHER])
-def test_only_members_of_the_same_store_have_claims(tmp_path: Path, label: StoreLabel) -> None:
-    replica = learner_with_claims(tmp_path, 0, 0)
+def test_only_members_of_the_same_store_have_reports(tmp_path: Path, label: StoreLabel) -> None:
+    replica = learner_with_reports(tmp_path, 0, 0)
     shake_hands(replica, "n4", label)
     replica.replicator.on_message("n4", label)
     assert not votes_at(replica, 1280)
 
 
 @pytest.mark.parametrize(("first", "second"), [(0, 10**6), (10**6, 0)])
-def test_the_lower_claim_of_two_handshakes_counts(tmp_path: Path, first: int, second: int) -> None:
+def test_the_lower_report_of_two_handshakes_counts(tmp_path: Path, first: int, second: int) -> None:
     """Either n2's link has been interrupted, or n2 was faulty and has been repaired."""
-    replica = learner_with_claims(tmp_path, first, 0, 0)
+    replica = learner_with_reports(tmp_path, first, 0, 0)
     shake_hands(replica, "n2", replace(MEMBER, prepared=second))
     assert votes_at(replica, 1280)
 

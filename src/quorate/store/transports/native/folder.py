@@ -80,7 +80,7 @@ class Folder(NativeTarget):
             return may_create
         except OSError:  # the user may have permission to use the folder, but not to list it
             return True
-        names = [name for name in names if not name.startswith(folder_layout.CLAIM_PREFIX)]
+        names = [name for name in names if not name.startswith(folder_layout.MARKER_PREFIX)]
         if may_create and FILES_OF_A_NEW_FOLDER.issuperset(names):
             return True
         return any(

@@ -2,14 +2,14 @@
 
 A folder's lock and sockets work only within one kernel. If a program on a Mac and one in its
 virtual machine each started a server, both would grant the same lock and append to the same log.
-Only the files are common to both, so each server keeps a *claim* in the folder: a file that is
+Only the files are common to both, so each server keeps a *marker* in the folder: a file that is
 named after the server's kernel.
 
-A claim of another kernel may also be left over from a crash before a reboot, or have come with a
+A marker of another kernel may also be left over from a crash before a reboot, or have come with a
 copy of the folder. So a new server asks whether its owner is alive, by making the file's size odd.
 The owner responds by making it even again. This needs neither a common clock nor free space on the
-disk, and a server that nobody asks writes nothing. A claim that stays silent is removed. If its
-owner was only paused, that server exits as soon as it finds its claim gone.
+disk, and a server that nobody asks writes nothing. A marker that stays silent is removed. If its
+owner was only paused, that server exits as soon as it finds its marker gone.
 """
 
 import contextlib
@@ -25,12 +25,12 @@ from pathlib import Path
 
 from quorate._util import clock
 from quorate._util.files import open_file
-from quorate.store.api.folder_layout import CLAIM_PREFIX
+from quorate.store.api.folder_layout import MARKER_PREFIX
 
 POLL_S = 0.25
-"""How often a server looks at its claim, and a new server at the claims that it has asked."""
+"""How often a server looks at its marker, and a new server at the markers that it has asked."""
 POLLS_MAX = 12
-"""After how many polls a claim counts as abandoned. A server may stall for two seconds."""
+"""After how many polls a marker counts as abandoned. A server may stall for two seconds."""
 
 
 class ServedElsewhere(OSError):
@@ -45,72 +45,72 @@ class ServedElsewhere(OSError):
         )
 
 
-def remove_abandoned_claims(folder: Path, lock: int) -> None:
-    """Remove the claims of other kernels. Raises ServedElsewhere if one has a live server.
+def remove_abandoned_markers(folder: Path, lock: int) -> None:
+    """Remove the markers of other kernels. Raises ServedElsewhere if one has a live server.
 
     This may take seconds, so call it before locking the folder: a silent holder would be killed.
     """
     asked: dict[Path, int] = {}
-    for claim in _other_claims(folder, lock):
-        with contextlib.suppress(FileNotFoundError), _opened(claim) as file:
-            asked[claim] = os.fstat(file).st_size | 1
-            os.ftruncate(file, asked[claim])
+    for marker in _other_markers(folder, lock):
+        with contextlib.suppress(FileNotFoundError), _opened(marker) as file:
+            asked[marker] = os.fstat(file).st_size | 1
+            os.ftruncate(file, asked[marker])
     for _ in range(POLLS_MAX):
         if not asked:
             return
         time.sleep(POLL_S)
-        for claim, size in list(asked.items()):
+        for marker, size in list(asked.items()):
             try:
-                with _opened(claim) as file:
+                with _opened(marker) as file:
                     has_responded = os.fstat(file).st_size > size
             except FileNotFoundError:  # its server has ended
-                del asked[claim]
+                del asked[marker]
                 continue
             if has_responded:
                 raise ServedElsewhere
-    for claim in asked:
-        claim.unlink(missing_ok=True)
+    for marker in asked:
+        marker.unlink(missing_ok=True)
     time.sleep(2 * POLL_S)  # a server that has resumed just now needs a poll to notice
 
 
 @contextlib.contextmanager
-def claimed(folder: Path, lock: int) -> Iterator[None]:
-    """Hold this kernel's claim during a block, for a process that has locked the folder.
+def marked(folder: Path, lock: int) -> Iterator[None]:
+    """Hold this kernel's marker during a block, for a process that has locked the folder.
 
     Raises:
-        ServedElsewhere: If another kernel has claimed the folder, too.
+        ServedElsewhere: If another kernel has marked the folder, too.
     """
-    claim = _own_claim(folder, lock)
+    marker = _own_marker(folder, lock)
     ended = threading.Event()
-    responder = threading.Thread(target=_respond, args=(claim, lock, ended), daemon=True)
-    # Create the claim first, and then look for others. In the opposite order, two servers that
+    responder = threading.Thread(target=_respond, args=(marker, lock, ended), daemon=True)
+    # Create the marker first, and then look for others. In the opposite order, two servers that
     # start together could both find none.
-    os.close(open_file(claim, os.O_WRONLY | os.O_CREAT))
+    os.close(open_file(marker, os.O_WRONLY | os.O_CREAT))
     responder.start()
     try:
-        if _other_claims(folder, lock):
+        if _other_markers(folder, lock):
             raise ServedElsewhere
         yield
     finally:
         ended.set()
         responder.join()
-        with contextlib.suppress(OSError):  # the next server removes a claim that is left over
-            claim.unlink()
+        with contextlib.suppress(OSError):  # the next server removes a marker that is left over
+            marker.unlink()
 
 
-def _respond(claim: Path, lock: int, ended: threading.Event) -> None:
+def _respond(marker: Path, lock: int, ended: threading.Event) -> None:
     """Respond to other kernels, and end this process if one has taken the folder over."""
     while not ended.wait(POLL_S):
         with contextlib.suppress(OSError):  # the file system may recover
             try:
-                with _opened(claim, os.O_RDONLY) as file:  # so that file watchers see no change
+                with _opened(marker, os.O_RDONLY) as file:  # so that file watchers see no change
                     size = os.fstat(file).st_size
             except FileNotFoundError:
                 if os.fstat(lock).st_nlink:  # otherwise the whole folder was deleted
                     _exit_without_writing()
                 return
             if size % 2:
-                with _opened(claim) as file:
+                with _opened(marker) as file:
                     os.ftruncate(file, size + 1)
 
 
@@ -122,22 +122,22 @@ def _exit_without_writing() -> None:
         os._exit(1)
 
 
-def _own_claim(folder: Path, lock: int) -> Path:
-    """Return the claim that is common to all processes that the folder's lock keeps apart."""
+def _own_marker(folder: Path, lock: int) -> Path:
+    """Return the marker that is common to all processes that the folder's lock keeps apart."""
     # One kernel may mount a shared folder twice, and then keeps separate locks for each device.
     boot = (clock.boot_id() or socket.gethostname()).partition("\n")[0]
     kernel = f"{boot} {os.fstat(lock).st_dev}"
-    return folder / (CLAIM_PREFIX + hashlib.sha256(kernel.encode()).hexdigest()[:16])
+    return folder / (MARKER_PREFIX + hashlib.sha256(kernel.encode()).hexdigest()[:16])
 
 
-def _other_claims(folder: Path, lock: int) -> set[Path]:
-    return set(folder.glob(CLAIM_PREFIX + 16 * "[0-9a-f]")) - {_own_claim(folder, lock)}
+def _other_markers(folder: Path, lock: int) -> set[Path]:
+    return set(folder.glob(MARKER_PREFIX + 16 * "[0-9a-f]")) - {_own_marker(folder, lock)}
 
 
 @contextlib.contextmanager
-def _opened(claim: Path, flags: int = os.O_WRONLY) -> Iterator[int]:
-    """Open a claim for one access. NFS exchanges changes when a file is opened and closed."""
-    file = open_file(claim, flags)
+def _opened(marker: Path, flags: int = os.O_WRONLY) -> Iterator[int]:
+    """Open a marker for one access. NFS exchanges changes when a file is opened and closed."""
+    file = open_file(marker, flags)
     try:
         yield file
     finally:
