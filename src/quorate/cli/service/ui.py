@@ -1,12 +1,12 @@
 """`quorate ui`: the dashboard in the browser."""
 
 import contextlib
-import sys
 from typing import Annotated
 
 from quorate._util import local_page, terminal
 from quorate._util.parameters import Json, Option
 from quorate._util.threads import Event
+from quorate.cli.browser import NoBrowser, announce
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.target import StoreAccess
@@ -18,9 +18,7 @@ def ui_command(
     port: Annotated[
         int, Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
     ] = 0,
-    no_browser: Annotated[
-        bool, Option("--no-browser", help="Print the URL without opening a browser.")
-    ] = False,
+    no_browser: NoBrowser = False,
     timeout: Timeout = 5.0,
     json: Json = False,
 ) -> None:
@@ -39,12 +37,7 @@ def ui_command(
         contextlib.ExitStack() as cleanup,
         contextlib.suppress(KeyboardInterrupt),
     ):
-        if json:
-            terminal.print_json({"url": server.url})
-        else:
-            print(server.url)
-            terminal.warn("The dashboard is running at this URL. Press Ctrl-C to stop it.")
-        sys.stdout.flush()
+        announce("dashboard", server.url, json=json)
         if not no_browser:
             redirect = cleanup.enter_context(local_page.private_redirect(server.url))
             local_page.open_in_browser(redirect)

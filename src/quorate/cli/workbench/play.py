@@ -1,15 +1,15 @@
 """The command `quorate play`."""
 
 import contextlib
-import sys
 from pathlib import Path
 from typing import Annotated
 
 from msgspec.structs import replace
 
 from quorate import protocols
-from quorate._util import local_page, terminal
+from quorate._util import local_page
 from quorate._util.parameters import Argument, Json, Option
+from quorate.cli.browser import NoBrowser, announce
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind
 from quorate.workbench import display
@@ -56,9 +56,7 @@ def play_command(
             help=f"The port to listen on. Default: {PORT}, or a free one if that is in use.",
         ),
     ] = None,
-    no_browser: Annotated[
-        bool, Option("--no-browser", help="Print the URL without opening a browser.")
-    ] = False,
+    no_browser: NoBrowser = False,
     json: Json = False,
 ) -> int:
     """Control a run in the browser: deliver, drop or forge messages, fire timers, crash nodes.
@@ -91,12 +89,7 @@ def play_command(
     playground = Playground(run)
     playground.respond(Request())  # report a mistake here, not in the browser
     with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):
-        if json:
-            terminal.print_json({"url": server.url})
-        else:
-            print(server.url)
-            terminal.warn("The playground is running at this URL. Press Ctrl-C to stop it.")
-        sys.stdout.flush()
+        announce("playground", server.url, json=json)
         if not no_browser:
             local_page.open_in_browser(server.url)
         server.serve_forever()
