@@ -92,6 +92,28 @@ def test_an_interrupted_installation_starts_from_scratch(clone: Path, signal: st
     assert not (clone / ".venv/package").exists()
 
 
+def test_the_environment_of_another_clone_is_not_deleted_through_a_link(clone: Path) -> None:
+    """To the second clone, the shared environment looks like that of a folder that was moved."""
+    second = shutil.copytree(clone, clone.with_name("second"), ignore=lambda *_: [".venv"])
+    (second / ".venv").symlink_to(clone / ".venv")
+    done = subprocess.run(["bash", second / "scripts/setup"], capture_output=True, text=True)
+    assert done.returncode == 1
+    assert str(clone / ".venv") in done.stderr
+    assert (second / ".venv/bin/python").exists()
+
+
+def test_an_environment_is_created_in_a_linked_folder_and_keeps_its_files(clone: Path) -> None:
+    """A user links `.venv` to a folder on a larger disk, before the first set-up."""
+    shutil.rmtree(clone / ".venv")
+    (larger := clone.with_name("larger disk")).mkdir()
+    (larger / "notes").touch()
+    (clone / ".venv").symlink_to("../larger disk")
+    assert "requirements/test.lock" in set_up(clone, "test")
+    assert set_up(clone, "test") == ""
+    assert (larger / "notes").exists()
+    assert (larger / "bin/python").exists()
+
+
 def test_the_files_of_the_project_are_found_without_git(clone: Path) -> None:
     (clone / ".gitignore").write_text(".venv\n/scripts/\n*.lock\n")
     (clone / "tests/.gitignore").write_text("*\n")
