@@ -2,12 +2,12 @@
 
 import asyncio
 import os
+import re
 import shutil
 import socket
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from unittest import mock
 
 import pytest
 
@@ -20,7 +20,7 @@ from quorate.store.config.addresses import address
 from quorate.store.config.embedded import node_name
 from quorate.store.config.location import resolve
 from quorate.store.transports.native import folder_launcher
-from quorate.store.transports.native.reads import PendingReads
+from support.server.monitored import fetch
 from support.servers.process import Process, ProcessFault
 from support.system.embedded import (
     EmbeddedHosts,
@@ -111,14 +111,22 @@ def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHos
 
 @pytest.mark.slow
 def test_a_busy_program_confirms_its_reads_at_the_replicas_of_other_hosts(
-    hosts: EmbeddedHosts,
+    hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A leader responds without confirmation only to a client that has logged in at a follower."""
+    """A leader responds without confirmation only to a client that has logged in at a follower,
+    which a client does after 32 reads. The replicas count such reads in their metrics."""
+
+    def reads_confirmed_by_clients() -> float:
+        ports = [int(endpoint.rpartition(":")[2]) + 200 for endpoint in hosts.endpoints[:3]]
+        metrics = "".join(fetch(f"http://127.0.0.1:{port}/metrics").text for port in ports)
+        return sum(map(float, re.findall(r'confirmed_by="client"} (\S+)', metrics)))
+
+    monkeypatch.setenv("QUORATE_LISTEN_HTTP", "127.0.0.1")
     writer, reader, _ = hosts.start(3)
     writer.put("colour", "green")
-    hold = PendingReads.on_unconfirmed
-    with mock.patch.object(PendingReads, "on_unconfirmed", autospec=True, side_effect=hold) as held:
-        wait_until(lambda: {colour(reader) for _ in range(50)} == {b"green"} and held.called)
+    wait_until(
+        lambda: {colour(reader) for _ in range(50)} == {b"green"} and reads_confirmed_by_clients()
+    )
     writer.put("colour", "red")
     assert colour(reader) == b"red"
 

@@ -93,9 +93,17 @@ kv.read_range = read_or_remember
 def test_a_stale_read_through_etcds_api_is_caught(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    cluster = sabotaged(tmp_path, READ_FROM_A_CACHE, monkeypatch, etcd=True)
+    """A history is checked when its run ends, and a short run on a slow machine may have no stale
+    read. So runs follow each other until one has. The limit of 30 only ends a test that fails."""
+
+    def run_until_violated() -> None:
+        for seed in range(30):
+            (folder := tmp_path / str(seed)).mkdir()
+            cluster = sabotaged(folder, READ_FROM_A_CACHE, monkeypatch, etcd=True)
+            live_faults.run(cluster, seconds=10, seed=seed)
+
     with pytest.raises(Violated, match=r"^history: "):
-        live_faults.run(cluster, seconds=30, seed=0)
+        run_until_violated()
 
 
 NEVER_RELOAD = """

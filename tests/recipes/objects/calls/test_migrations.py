@@ -1,11 +1,11 @@
 """A migration commits once, atomically, and then locks the old release out."""
 
 import asyncio
-import weakref
+import gc
+import itertools
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
 from typing import Any
-from unittest import mock
 from uuid import UUID, uuid4
 
 import pytest
@@ -15,7 +15,6 @@ from quorate import (
     IncompatibleVersion,
     UsageError,
 )
-from quorate.recipes.codec import records
 from quorate.recipes.objects.calls.migrations import SLICE_ITEMS
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.workspace import Workspace
@@ -161,30 +160,25 @@ def test_the_result_is_stored_in_canonical_form() -> None:
 
 
 def test_a_migration_decodes_only_a_few_records_of_a_mapping_at_a_time() -> None:
-    """The garbage collector would scan 1,000 live records again and again. The slice that is being
-    decoded exists together with the one before it."""
-    alive = [0]
+    """The garbage collector would scan 1,000 live records again and again. Each 100th record counts
+    the others as it is freed. The slice that is being decoded exists with the one before it."""
+    alive, freed = [], itertools.count()
+
+    def count_others(order: object) -> None:
+        if next(freed) % 100 == 0:
+            alive.append(sum(type(each) is type(order) for each in gc.get_referrers(type(order))))
+
     order = record("Order", cents=(int, 0))
     shared = SharedObject(shop(MutableMapping[str, order], {}))
     orders = {str(cents): order(cents) for cents in range(1000)}
     shared.update(shop(MutableMapping[str, order], {}), lambda _: orders)
     counted = record("Order", cents=(int, 0))
-    decoded, builder = weakref.WeakValueDictionary[int, Any](), records.record_builder
-
-    def counting_builder(annotation: Any) -> Any:
-        def build(values: Any) -> Any:
-            instance = builder(annotation)(values)
-            decoded[id(instance)] = instance
-            alive.append(len(decoded))
-            return instance
-
-        return build
-
-    with mock.patch.object(records, "record_builder", counting_builder):
-        new = migrated(shop(MutableMapping[str, counted], {}), change_nothing)
-        shared.call(new)
-    assert len(alive) > 1000
-    assert max(alive) <= 2 * SLICE_ITEMS
+    counted.__del__ = count_others
+    new = migrated(shop(MutableMapping[str, counted], {}), change_nothing)
+    shared.call(new)
+    del counted.__del__
+    assert len(alive) >= 10
+    assert 1 < max(alive) <= 2 * SLICE_ITEMS
     assert shared.read(new, lambda it: [o.cents for o in it.value.values()]) == list(range(1000))
 
 
