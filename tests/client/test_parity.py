@@ -140,7 +140,7 @@ def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
 @pytest.mark.slow
 def test_the_recipe_for_trio_releases_its_lock(folder: Path) -> None:
     """The holder starts unrelated work in trio's threads, and is then cancelled."""
-    guide = (TESTS.parent / "docs/guides/one-worker-of-many.md").read_text()
+    guide = (TESTS.parent / "docs/reference/locks.md").read_text()
     recipe: dict[str, Any] = {"trio": trio}
     exec(re.findall(r"(?s)async def with_lock.*?\n\n\n", guide)[0], recipe)
 

@@ -30,7 +30,7 @@ from support.servers.etcd import Etcd
 from support.servers.ports import free_port
 
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
-GUIDES.append(ROOT / "docs/reference/objects.md")
+GUIDES += [ROOT / "docs/reference" / page for page in ("objects.md", "locks.md")]
 PORT = re.compile(r"\b73\d\d\b")
 ETCD_URL = "etcd://127.0.0.1:2379"
 POSTGRES_URL = "postgresql://db.example.com/shop"
