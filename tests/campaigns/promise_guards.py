@@ -133,7 +133,7 @@ GUARDS = {
         (RecordQueue, "flush", skipped), "errors"
     ),
     "a function is the holder of its job's lock": by_seed(
-        (worker, "claim_for_job", nothing), "own lock", seed=18
+        (worker, "record_job_as_holder", nothing), "own lock", seed=18
     ),
     "a holder joins its own hold as a reader": by_seed(
         (async_lock, "outer_holds", without_joining), "own lock", seed=8

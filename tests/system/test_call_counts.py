@@ -33,14 +33,14 @@ BELOW = 0.8  # a large gain must be pinned, or it could be lost again unnoticed
 
 
 @pytest.fixture(autouse=True)
-def repeatable_lock_claims(monkeypatch: pytest.MonkeyPatch) -> None:
+def repeatable_lock_records(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make the cost of recording a lock's owner the same in every process.
 
     That cost depends on how many names share a bucket. The buckets follow from the hashes of
     strings, which Python randomizes, and they still contain the names of earlier tests.
     """
     monkeypatch.setitem(vars(lock_ownership), "hash", lambda name: zlib.crc32(name.encode()))
-    monkeypatch.setattr(lock_ownership._of_tasks, "claims", lock_ownership._Claims())
+    monkeypatch.setattr(lock_ownership._of_tasks, "records", lock_ownership._Records())
 
 
 async def write(client: AsyncClient, key: str) -> None:

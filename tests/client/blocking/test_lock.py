@@ -321,14 +321,14 @@ def test_only_an_interrupted_release_returns_before_the_store_has_responded(clie
 def scope() -> Iterator[mock.Mock]:
     """A scope that defers every release, as a transaction of Django does."""
     former, scope = Lock._scope, mock.Mock()
-    scope.reclaim.return_value = False
+    scope.take_back.return_value = False
     set_lock_scope(scope)
     yield scope
     set_lock_scope(former)
 
 
 def test_a_scope_keeps_a_lock_and_hands_it_back(client: Client, scope: mock.Mock) -> None:
-    def reclaim(hold: Hold) -> bool:
+    def take_back(hold: Hold) -> bool:
         hold.contender = contender
         return True
 
@@ -338,7 +338,7 @@ def test_a_scope_keeps_a_lock_and_hands_it_back(client: Client, scope: mock.Mock
     assert not lock.acquire()
     ((contender, release),) = [call.args for call in scope.defer.call_args_list]
 
-    scope.reclaim = reclaim
+    scope.take_back = take_back
     with lock:
         assert lock.token == token
     release()

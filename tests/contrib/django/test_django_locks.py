@@ -232,7 +232,7 @@ def test_a_transaction_takes_a_lock_again_without_queuing_only_if_it_is_still_he
         contender.held = is_held
         hold = Hold(mock.Mock(spec_set=["spec"]), None, in_block=True)
         hold.contender.spec = contender.spec
-        assert scope.reclaim(hold) == (hold.contender is contender) == is_held
+        assert scope.take_back(hold) == (hold.contender is contender) == is_held
 
 
 def test_an_interrupted_release_does_not_keep_the_other_locks_of_a_transaction() -> None:

@@ -12,7 +12,7 @@ from unittest import mock
 import pytest
 
 from quorate import UsageError
-from quorate.recipes.locks.lock_ownership import Hold, Holds, Watchdog, claim, outer_holds
+from quorate.recipes.locks.lock_ownership import Hold, Holds, Watchdog, outer_holds, record_holder
 from support.client.helpers import on_a_loop
 from support.system.profiling import CallCounter
 
@@ -31,16 +31,16 @@ def hold(*, in_block: bool, token: int = 1) -> Hold:
 
 
 class Acquisition:
-    """What a claim needs of a contender."""
+    """What a record needs of a contender."""
 
     held = token = True
 
 
-def claimed(name: str) -> Any:
+def recorded(name: str) -> Any:
     """An exclusive lock that the caller has just acquired."""
     contender: Any = Acquisition()
     contender.spec = SimpleNamespace(name=name, shared=False)
-    claim(contender)
+    record_holder(contender)
     return contender
 
 
@@ -86,7 +86,7 @@ def test_a_watchdog_cancels_once_and_only_for_an_expired_lease() -> None:
 
 def test_a_thread_would_deadlock_only_on_its_own_live_leases_of_that_lock() -> None:
     def scenario() -> None:
-        live, lost, _ = map(claimed, "aab")
+        live, lost, _ = map(recorded, "aab")
         lost.held = False
         assert own_holds("a", blocks_thread=True) == [live]
         with ThreadPoolExecutor(1) as pool:  # as `asyncio.to_thread` does, pass the context on
@@ -99,7 +99,7 @@ def test_a_thread_would_deadlock_only_on_its_own_live_leases_of_that_lock() -> N
 @on_a_loop
 async def test_blocking_the_event_loop_would_deadlock_on_the_leases_of_all_its_tasks() -> None:
     async def acquire() -> list[Any]:
-        return [claimed("held by a task"), claimed("another")]
+        return [recorded("held by a task"), recorded("another")]
 
     leases = await asyncio.create_task(acquire())
     assert own_holds("held by a task", blocks_thread=False) == []
@@ -111,26 +111,26 @@ async def test_a_task_may_wait_for_a_lock_of_the_task_that_created_it() -> None:
     async def look() -> list[Any]:
         return own_holds("of the parent", blocks_thread=False)
 
-    lease = claimed("of the parent")
+    lease = recorded("of the parent")
     assert (await look(), await asyncio.create_task(look())) == ([lease], [])
 
 
 def test_a_lease_of_another_request_or_a_stopped_loop_does_not_block_a_thread() -> None:
     async def acquire() -> Any:
-        return claimed("of a task")
+        return recorded("of a task")
 
     async def look() -> list[Any]:
         return own_holds("of a request", blocks_thread=True)
 
-    leases = [asyncio.run(acquire()), contextvars.Context().run(claimed, "of a request")]
+    leases = [asyncio.run(acquire()), contextvars.Context().run(recorded, "of a request")]
     assert own_holds("of a task", blocks_thread=True) == asyncio.run(look()) == []
     assert all(lease.held for lease in leases)
 
 
-def test_a_claim_does_not_keep_its_acquisition_alive() -> None:
+def test_a_record_does_not_keep_its_acquisition_alive() -> None:
     def scenario() -> None:
-        claimed("a")
-        live = claimed("a")
+        recorded("a")
+        live = recorded("a")
         assert own_holds("a", blocks_thread=True) == [live]
 
     contextvars.Context().run(scenario)
@@ -144,19 +144,19 @@ async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
         with CallCounter() as counter:
             for name in map(str, range(first, first + 500)):
                 assert own_holds(name, blocks_thread=True) == []
-                leases[name] = claimed(name)
+                leases[name] = recorded(name)
         calls.append(counter.count)
     assert calls[-1] < 1.1 * calls[1]
     assert all(own_holds(name, blocks_thread=False) == [it] for name, it in leases.items())
 
 
 @pytest.mark.slow
-def test_the_claims_of_released_locks_do_not_accumulate() -> None:
+def test_the_records_of_released_locks_do_not_accumulate() -> None:
     def scenario() -> int:
         tracemalloc.start()
         try:
             for number in range(5000):
-                claimed(str(number))
+                recorded(str(number))
             return tracemalloc.get_traced_memory()[0]
         finally:
             tracemalloc.stop()

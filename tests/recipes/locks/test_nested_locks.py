@@ -11,7 +11,7 @@ import pytest
 
 from quorate import AsyncClient, Client, LockLost, PermissionDenied, UsageError
 from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.locks.lock_ownership import claim_for_job
+from quorate.recipes.locks.lock_ownership import record_job_as_holder
 from quorate.recipes.locks.lock_queue import Contender
 from support.recipes.objects import Site, on_site
 from support.recipes.simulated_stores import ETCD_API, simulated_store
@@ -199,7 +199,7 @@ async def test_a_lock_of_the_same_name_in_another_cluster_admits_nobody(world):
 @on_site
 async def test_the_function_of_a_job_holds_its_lock_and_is_told_how_to_name_the_job(site: Site):
     async def function():
-        claim_for_job(of_worker)
+        record_job_as_holder(of_worker)
         assert await site.client.lock("catalog", shared=True).acquire(blocking=False)
         await site.client.lock("catalog").acquire()
 

@@ -154,7 +154,7 @@ class Shard:
         return waiter, asyncio.create_task(waiter.acquire())
 
     async def _until_queued(self, note: ShardNote) -> None:
-        while all(claim.note != note for claim in self._queues.claims(self._number)):
+        while all(entry.note != note for entry in self._queues.entries(self._number)):
             await self._queues.changed.wait()
 
     async def _serve(self, hold: LockHold, note: ShardNote) -> ShardNote | None:

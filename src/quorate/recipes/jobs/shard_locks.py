@@ -53,7 +53,7 @@ class _Noted(msgspec.Struct):
     note: ShardNote
 
 
-class Claim(NamedTuple):
+class ShardEntry(NamedTuple):
     """A key in the queue of a shard's lock."""
 
     revision: int
@@ -93,7 +93,7 @@ class ShardQueues:
     def __init__(self, job: str, shards: int) -> None:
         self.prefix = _layout_prefix(job, shards)
         self.changed = asyncio.Event()
-        self._queues: list[dict[bytes, Claim]] = [{} for _ in range(shards)]
+        self._queues: list[dict[bytes, ShardEntry]] = [{} for _ in range(shards)]
         self._by_lock = {lock_name(job, n, shards): queue for n, queue in enumerate(self._queues)}
 
     def apply(self, change: Change) -> set[str]:
@@ -108,23 +108,23 @@ class ShardQueues:
             if item is None:
                 queue.pop(key, None)
             else:
-                queue[key] = _claim_in(item)
+                queue[key] = _entry_in(item)
                 workers.add(queue[key].note.worker)
         self.changed.set()
         self.changed = asyncio.Event()
         return workers
 
-    def claims(self, shard: int) -> list[Claim]:
+    def entries(self, shard: int) -> list[ShardEntry]:
         """Return the queue of a shard, beginning with the holder of its lock."""
-        return sorted(self._queues[shard].values(), key=lambda claim: claim.revision)
+        return sorted(self._queues[shard].values(), key=lambda entry: entry.revision)
 
     def notes(self, shard: int, live: Collection[str]) -> list[ShardNote]:
         """Return the notes of the live workers in the queue of a shard, in its order."""
-        return [claim.note for claim in self.claims(shard) if claim.note.worker in live]
+        return [entry.note for entry in self.entries(shard) if entry.note.worker in live]
 
 
-def _claim_in(item: Item) -> Claim:
+def _entry_in(item: Item) -> ShardEntry:
     note = ShardNote()  # a program may have taken the lock with `client.lock`
     with contextlib.suppress(BadMessage):
         note = decode_json(item.value, _Noted).note
-    return Claim(item.create_revision, holder_in(item.value), note)
+    return ShardEntry(item.create_revision, holder_in(item.value), note)

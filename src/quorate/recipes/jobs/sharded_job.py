@@ -88,7 +88,7 @@ class ShardedJob:
         if any(shard.has_worked for shard, _ in self._shards.values()):
             return False
         numbers = range(self._worker.spec.definition.shards)
-        notes = (claim.note for number in numbers for claim in self._queues.claims(number))
+        notes = (entry.note for number in numbers for entry in self._queues.entries(number))
         return self._worker.is_standing_down() or any(
             note.home == self._me and (note.worker != self._me or note.failures) for note in notes
         )
