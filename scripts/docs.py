@@ -44,6 +44,7 @@ def build(folder: Path) -> Path:
     python["options"]["extensions"] = [{extension: {"replacements": api.site_docstrings()}}]
     (folder / "mkdocs.yml").write_text(json.dumps(settings))  # JSON is YAML
     run_zensical(folder)
+    rank_guides_first(folder / "site" / "search.json")
     return folder / "site"
 
 
@@ -62,6 +63,19 @@ def run_zensical(folder: Path) -> None:
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     if done.returncode or done.stderr.replace("No issues found", "").strip():
         raise SystemExit(done.stdout + done.stderr)
+
+
+def rank_guides_first(index: Path) -> None:
+    """In the search index, begin each heading outside the guides with the name of its section.
+
+    Zensical's search has no boosts. It prefers a match in a heading, and then the heading in which
+    the words come earliest. Without the prefix, "two-phase commit" would find the protocol first.
+    """
+    search = json.loads(index.read_bytes())
+    for item in search["items"]:
+        if not item["location"].startswith("guides/"):
+            item["title"] = f"{item['path'][0]}: {item['title']}"
+    index.write_text(json.dumps(search))
 
 
 if __name__ == "__main__":

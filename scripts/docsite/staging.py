@@ -1,6 +1,5 @@
 """Adapts pages that are written to be read in the repository to the site generator."""
 
-import json
 import os
 import re
 import shutil
@@ -23,8 +22,6 @@ FILE_BLOCK = re.compile(r"^```(\w+) (\S+)(?: (\w+))?$", re.MULTILINE)
 NOTICE = re.compile(rf"\A{NOTICE_START}.*-->\n+")
 ALERT = re.compile(r"^> \[!([A-Z]+)\]\n((?:>.*\n)+)", re.MULTILINE)
 """A note or a warning in GitHub's syntax."""
-SECTIONS = {"reference/api": "Python API", "measurements": "Measurements", "design": "Design"}
-"""The folders whose pages have the same subjects as the guides, and what precedes their titles."""
 LEXERS = {"edn": "clojure"}
 
 
@@ -51,20 +48,13 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
 
     destination.parent.mkdir(parents=True, exist_ok=True)
     text = ALERT.sub(_admonition, NOTICE.sub("", text)).replace("<details>", "<details markdown>")
-    destination.write_text(_with_section(page, FILE_BLOCK.sub(_titled, LINK.sub(relink, text))))
+    destination.write_text(_with_short_title(FILE_BLOCK.sub(_titled, LINK.sub(relink, text))))
 
 
-def _with_section(page: str, text: str) -> str:
-    """Begin a page's title with its section, so that a search for its subject prefers the guide.
-
-    The navigation shows the section anyway, so it keeps the short title.
-    """
-    folder, _, name = page.rpartition("/")
-    if folder not in SECTIONS or name == "index.md":
-        return text
-    title, _, body = text.removeprefix("# ").partition("\n")
-    short_title = json.dumps(title.removeprefix("quorate."))
-    return f"---\ntitle: {short_title}\n---\n\n# {SECTIONS[folder]}: {title}\n{body}"
+def _with_short_title(text: str) -> str:
+    """Leave out the package from the title of a module's page, in the narrow navigation."""
+    module = re.match(r"# quorate\.(\S+)\n", text)
+    return f"---\ntitle: {module[1]}\n---\n\n{text}" if module else text
 
 
 def _admonition(alert: re.Match[str]) -> str:

@@ -29,6 +29,12 @@ SEARCHES = {
     "lock": "guides/locks",
     "locks": "guides/locks",
     "take a lock": "guides/locks",
+    "mutex": "guides/locks",
+    "semaphore": "guides/locks",
+    "watch": "guides/keys-and-transactions",
+    "transaction": "guides/keys-and-transactions",
+    "byzantine": "guides/byzantine-cluster",
+    "two-phase commit": "guides/atomic-commit",
     "backup": "guides/backup-and-restore",
     "back up": "guides/backup-and-restore",
     "restore": "guides/backup-and-restore",
@@ -39,7 +45,7 @@ SEARCHES = {
     "Client.lock": "reference/api/locks",
 }
 """The page that each search must find first: a guide for a task, and the API for a name."""
-WIDE_TABLES = ("guides/locks", "guides/monitoring", "reference/properties", "reference/settings")
+WIDE_TABLES = ("guides/locks", "reference/metrics", "reference/properties", "reference/settings")
 """Pages whose tables have long code, long names or many columns."""
 PHONE: ViewportSize = {"width": 360, "height": 740}
 DESKTOP: ViewportSize = {"width": 1280, "height": 720}
