@@ -228,13 +228,16 @@ async def test_a_forgotten_stream_of_changes_does_not_prevent_pacing(site: Site)
 
 @on_site
 async def test_a_call_catches_up_first_only_on_an_item_that_has_conflicted(site: Site) -> None:
+    """The copy lags at each call, because no refresh and no Progress comes in between."""
+    site.patch(Watchers, "_schedule_progress", lambda _: None)
+
     async def reads_and_entries(account: str) -> tuple[int, int]:
         reads, entries = (counted(copy_of(bank).log, name) for name in ("read_head", "append"))
         await asyncio.sleep(0.02)
         await bank.call(Bank.deposit, account, 1)
         return reads.call_count, entries.call_count
 
-    writer, bank = await site.open(), await site.open()
+    writer, bank = await site.open(), await site.open(refresh_interval=60)
     for account, expected in ("a", (0, 2)), ("a", (1, 1)), ("b", (0, 1)), ("a", (1, 1)):
         await keep_busy(writer)
         assert await reads_and_entries(account) == expected
