@@ -331,7 +331,7 @@ async def test_a_former_holder_does_not_start_beside_its_successor(world: World)
 @pytest.mark.parametrize(
     ("token", "is_refunded", "outcomes"),
     [(TOKEN - 1, False, ["failed"]), (TOKEN - 1, True, ["done"]), (TOKEN, False, [])],
-    ids=["dead worker", "graceful shutdown", "own claim without a response"],
+    ids=["dead worker", "graceful shutdown", "own start without a response"],
 )
 @simulate(seeds=1)
 async def test_a_start_closes_the_run_of_a_former_holder(

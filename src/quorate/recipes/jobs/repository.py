@@ -101,7 +101,7 @@ class JobRepository:
                     return result
                 try:
                     # The state and its new records are one transaction, conditional on the revision
-                    # that was read. Two workers that both saw a run as due cannot both claim it,
+                    # that was read. Two workers that both saw a run as due cannot both start it,
                     # and a crash cannot remove a run from the queue without leaving its record.
                     reads = {self.state: item.mod_revision}
                     quiet = state.is_routine_after(decode_state(item.value))

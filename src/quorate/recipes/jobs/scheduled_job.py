@@ -49,7 +49,7 @@ class ScheduledJob:
         await self._wait_for_turn()
         async with self._worker.hold_lock() as hold:
             # The previous holder may have done the run. This check of the cached state only
-            # saves requests: `_claim` decides on the stored state, atomically with its write.
+            # saves requests: `_start_run` decides on the stored state, atomically with its write.
             cached = self._worker.versions.state
             if hold is None or not self._is_due(cached):
                 return
@@ -59,7 +59,7 @@ class ScheduledJob:
             # wrong clock, rewind it, and run times that already have an outcome.
             await self._clock.synchronize(force=cached.is_in_the_future(self._clock.now()))
             run, state = await self._worker.repository.update(
-                lambda state: (self._claim(state, hold), state)
+                lambda state: (self._start_run(state, hold), state)
             )
             if run is None:
                 return
@@ -116,9 +116,9 @@ class ScheduledJob:
         now = self._clock.now()
         return state is not None and (_due_at(state) <= now or state.is_in_the_future(now))
 
-    def _claim(self, state: JobState, hold: LockHold) -> DueRun | None:
+    def _start_run(self, state: JobState, hold: LockHold) -> DueRun | None:
         """Start an attempt at the next run, or fail it if it has none left. Returns the run."""
-        # If the write of this claim succeeded but its response was lost, the claim is applied
+        # If the write of this change succeeded but its response was lost, the change is applied
         # again. Without this check, the worker would take its own attempt for that of a dead
         # worker, and with `attempts=1` would fail a run that nobody has executed.
         if (begun := state.run_of(hold.token)) is not None:
