@@ -206,7 +206,7 @@ def new_store(kind: str) -> Iterator[tuple[str, Callable[[], int] | None]]:
 def measure(kind: str, workers: int, jobs: int) -> dict[str, Any]:
     worker = dbos_worker if kind == "DBOS" else quorate_worker
     sys.path.append(str(Path(__file__).parent / "peers" / "dbos"))
-    importlib.import_module("dbos" if kind == "DBOS" else "quorate.recipes.jobs.singleton")
+    importlib.import_module("dbos" if kind == "DBOS" else "quorate.recipes.jobs.running.singleton")
     gc.freeze()  # or else each forked worker would copy the pages of all objects
     windows = []
     for is_idle in True, False:

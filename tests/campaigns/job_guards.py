@@ -9,9 +9,9 @@ from typing import Any
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
 from quorate.recipes.jobs import spec
-from quorate.recipes.jobs.state import Definition, DueRun, JobState
-from quorate.recipes.jobs.versions import JobVersions
-from quorate.recipes.jobs.worker import LockHold, Worker
+from quorate.recipes.jobs.fleet.versions import JobVersions
+from quorate.recipes.jobs.running.worker import LockHold, Worker
+from quorate.recipes.jobs.storage.state import Definition, DueRun, JobState
 from support.system.patches import Patch, nothing, replaced_by, returns
 
 

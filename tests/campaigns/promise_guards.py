@@ -10,16 +10,17 @@ from campaigns.guard_search import Guard, main
 from campaigns.seeded_promises import scenario
 from quorate import ShardRun, SingletonRun
 from quorate.admin.doctor import jobs as doctor
-from quorate.recipes.jobs import shard_plan, worker
 from quorate.recipes.jobs.context import Remnant
-from quorate.recipes.jobs.fallback import Fallback
-from quorate.recipes.jobs.record_queue import RecordQueue
-from quorate.recipes.jobs.scheduled_job import ScheduledJob
-from quorate.recipes.jobs.shard import Shard
-from quorate.recipes.jobs.singleton import Singleton
-from quorate.recipes.jobs.state import DueRun
-from quorate.recipes.jobs.versions import JobVersions
-from quorate.recipes.jobs.worker import Worker
+from quorate.recipes.jobs.fleet.fallback import Fallback
+from quorate.recipes.jobs.fleet.versions import JobVersions
+from quorate.recipes.jobs.running import worker
+from quorate.recipes.jobs.running.scheduled_job import ScheduledJob
+from quorate.recipes.jobs.running.singleton import Singleton
+from quorate.recipes.jobs.running.worker import Worker
+from quorate.recipes.jobs.shards import shard_plan
+from quorate.recipes.jobs.shards.shard import Shard
+from quorate.recipes.jobs.storage.record_queue import RecordQueue
+from quorate.recipes.jobs.storage.state import DueRun
 from quorate.recipes.keys.lease import LeasedKey
 from quorate.recipes.locks import async_lock
 from support.system.patches import Patch, nothing, replaced_by, returns

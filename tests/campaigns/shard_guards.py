@@ -9,9 +9,9 @@ from typing import Any
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_shards import scenario
 from quorate import ShardRun
-from quorate.recipes.jobs import shard, shard_locks
 from quorate.recipes.jobs.context import StopReason
-from quorate.recipes.jobs.state import JobState, Layout
+from quorate.recipes.jobs.shards import shard, shard_locks
+from quorate.recipes.jobs.storage.state import JobState, Layout
 from support.system.patches import Patch, replaced_by
 
 

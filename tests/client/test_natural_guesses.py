@@ -15,7 +15,7 @@ import pytest
 import quorate
 import quorate.sql
 from quorate import AsyncClient, Client, InvalidType, InvalidValue, Key, LockLost, UsageError
-from quorate.recipes.jobs.invocation import JobInvocation
+from quorate.recipes.jobs.running.invocation import JobInvocation
 from quorate.testing import temporary_store
 from support.simulator import World, simulate, start_service
 from support.waiting import wait_until

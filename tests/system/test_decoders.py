@@ -32,9 +32,9 @@ from quorate.protocols.byzantine.pbft.messages import Read, group_of
 from quorate.protocols.paxos import multi_paxos
 from quorate.recipes.codec import Codec
 from quorate.recipes.groups import inbox as multicast_inbox
-from quorate.recipes.jobs.roster import Version
-from quorate.recipes.jobs.state import Definition, JobState
+from quorate.recipes.jobs.fleet.roster import Version
 from quorate.recipes.jobs.status import JobKind, RunOutcome, RunRecord
+from quorate.recipes.jobs.storage.state import Definition, JobState
 from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.recipes.objects.calls.instance import CACHED_FIELD_BYTES
 from quorate.recipes.objects.calls.runner import Runner

@@ -10,7 +10,7 @@ import pytest
 from quorate import HealthReason, JobRun, PermissionDenied, SingletonRun
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
-from quorate.recipes.jobs.registration import Registration
+from quorate.recipes.jobs.fleet.registration import Registration
 from quorate.store.api.errors import Unavailable
 from support.simulator import World, simulate, start_service
 from support.system.simulated import ENDPOINTS, start_replicas

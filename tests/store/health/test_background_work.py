@@ -20,7 +20,7 @@ from quorate import (
     SingletonRun,
     Unauthenticated,
 )
-from quorate.recipes.jobs import monitor
+from quorate.recipes.jobs.operations import monitor
 from quorate.sql import Outbox, OutboxMessage, create_outbox
 from support.client.helpers import logged_problems
 from support.recipes.bank import Bank

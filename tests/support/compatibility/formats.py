@@ -18,11 +18,11 @@ from quorate.kernel.process import messages_of
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft import state as pbft_state
 from quorate.protocols.paxos import reconfigurable_paxos
-from quorate.recipes.jobs import shard_locks
-from quorate.recipes.jobs.repository import JobRepository
-from quorate.recipes.jobs.roster import Version
-from quorate.recipes.jobs.state import DueRun, JobState
+from quorate.recipes.jobs.fleet.roster import Version
+from quorate.recipes.jobs.shards import shard_locks
 from quorate.recipes.jobs.status import RunRecord
+from quorate.recipes.jobs.storage.repository import JobRepository
+from quorate.recipes.jobs.storage.state import DueRun, JobState
 from quorate.recipes.locks.fencing.tokens import ShardLayout, storage_name
 from quorate.recipes.locks.lock_queue import SHARED, Holder
 from quorate.recipes.objects.calls import forgetting, idempotency

@@ -15,8 +15,8 @@ from quorate.admin.doctor.objects import diagnose_objects, read_usages
 from quorate.client.async_client import AsyncClient, core_of
 from quorate.client.async_jobs import AsyncJobs
 from quorate.errors import UsageError
-from quorate.recipes.jobs.control import JobControl
-from quorate.recipes.jobs.summary import summarize
+from quorate.recipes.jobs.operations.control import JobControl
+from quorate.recipes.jobs.operations.summary import summarize
 from quorate.recipes.locks.lock_queue import QueueEntry
 from quorate.recipes.objects.maintenance.control import state_preview
 from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, ExaminationAborted

@@ -17,7 +17,7 @@ from quorate.client.blocking.client import async_client_of
 from quorate.contrib.django import client
 from quorate.contrib.django.models import DeadMessage, Job
 from quorate.errors import QuorateError
-from quorate.recipes.jobs.summary import summarize
+from quorate.recipes.jobs.operations.summary import summarize
 from quorate.sql.connection import SqlConnection, adapt, run_blocking
 from quorate.sql.outbox.catalog import count_dead, display_name
 from quorate.sql.outbox.outbox import relayed_aliases

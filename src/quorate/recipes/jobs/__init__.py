@@ -1,41 +1,29 @@
 """Singletons, sharded jobs and scheduled jobs: work that only one of many processes does.
 
-Read `state` first, and then `worker`.
+Read `storage.state` first, and then `running.worker`.
 
 There is no central scheduler. Every process that defines a job is a worker for it. One worker
 takes the job's lock, and records what it does in the job's state, one key in the store.
 
-| module | duty |
+| module or package | duty |
 | --- | --- |
 | `scheduler` | collects the decorated functions of a client, and starts a worker for each |
-| `spec` | a decorated function, and the arguments of its decorator |
-| `registration`, `roster` | the one lease and the one watch of a process; the live workers |
-| `placement` | which worker takes the lock of a job, so that the others need not queue |
-| `throttle` | limits the work that an overloaded worker does for the jobs of other workers |
-| `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
-| `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
-| `shard_admission` | how shards exclude other holders of the lock with the job's name |
-| `sharded_job`, `shard` | which shards a worker takes and gives up; its time with one shard |
-| `shard_plan`, `shard_locks` | which worker should have which shard; the locks of the shards |
-| `lock_notes` | what a holder tells other workers and the doctor in its lock's key |
-| `state` | the state machine of a job, without I/O |
-| `repository` | reads and writes that state atomically |
-| `record_queue` | writes the records of shards in the background |
-| `versions` | which definition of a job is active during a rolling deployment |
-| `fallback` | lets the former release work again while the new one fails everywhere |
-| `name_clash` | whether the workers of a job belong to different programs |
-| `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
-| `invocation`, `hooks` | calls the user's function; the context managers around the call |
-| `context`, `signature` | the argument that the function receives, and which parameter gets it |
-| `supervisor` | restarts background tasks after a failure |
-| `monitor`, `job_health` | notice and explain that a job is not running |
+| `spec`, `signature` | a decorated function with its options; which parameter gets the run |
+| `context`, `status` | the argument that the function receives; the status that `jobs` lists |
+| `hooks` | the context managers around each call |
 | `shutdown`, `signals` | the grace period, and SIGTERM and Ctrl-C |
 | `reloaders` | keeps jobs out of the watcher process of a development server |
-| `control`, `status`, `summary` | what operators can do and see |
+| `storage/` | the state of a job, its records and its schedule |
+| `running/` | runs one job in one worker |
+| `fleet/` | which worker, and which release, runs a job |
+| `shards/` | sharded jobs |
+| `operations/` | what operators can see and do, and the health of a job |
+
+A client that uses only keys or locks loads none of these packages.
 
 Invariants:
 
-- **Each scheduled time gets exactly one outcome:** done, failed or skipped (`state`).
+- **Each scheduled time gets exactly one outcome:** done, failed or skipped (`storage.state`).
 - **An attempt is recorded before the function is called,** so a run that kills its worker cannot
   be retried more often than `attempts` allows.
 - **Only the current holder of the lock starts an attempt** (`Worker.may_start`), and a former

@@ -25,7 +25,7 @@ from quorate._util.tasks import wait_for_event
 from quorate.errors import InvalidType
 from quorate.recipes.jobs.context import SingletonRun
 from quorate.recipes.jobs.hooks import Hooks
-from quorate.recipes.jobs.invocation import JobInvocation, entered
+from quorate.recipes.jobs.running.invocation import JobInvocation, entered
 from quorate.sql.connection import run_blocking
 from quorate.sql.outbox.message import OutboxMessage
 

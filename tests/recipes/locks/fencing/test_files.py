@@ -14,7 +14,7 @@ import pytest
 
 from quorate import Client, Fenced, ForeignToken, ShardRun, fence_file, fence_headers
 from quorate.errors import UsageError
-from quorate.recipes.jobs.state import SHARDS_MAX
+from quorate.recipes.jobs.storage.state import SHARDS_MAX
 from quorate.recipes.locks.fencing import files
 from quorate.recipes.locks.fencing.files import TokenFile
 from quorate.testing import shard_run

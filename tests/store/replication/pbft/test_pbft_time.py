@@ -15,7 +15,7 @@ from quorate.kernel import Context
 from quorate.protocols.byzantine.pbft.messages import Group, Ordered
 from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
 from quorate.protocols.byzantine.pbft.state import Operation, Sealed, Stamp
-from quorate.recipes.jobs.wall_clock import WallClock
+from quorate.recipes.jobs.storage.wall_clock import WallClock
 from quorate.runtime import run
 from quorate.runtime.rejections import Rejection
 from quorate.store.api.framing import encode_body
@@ -185,7 +185,7 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
         await clock.synchronize()
         assert clock.now() == time.time()
         if len(silent) <= 1:  # the others still correct this host
-            with mock.patch("quorate.recipes.jobs.wall_clock.time") as wrong:
+            with mock.patch("quorate.recipes.jobs.storage.wall_clock.time") as wrong:
                 wrong.time = lambda: time.time() - HOUR_S
                 wrong.monotonic = time.monotonic
                 await clock.synchronize()

@@ -10,9 +10,9 @@ from h2.events import ResponseReceived
 
 import quorate
 from quorate.client.async_client import core_of
-from quorate.recipes.jobs.repository import JobRepository, decode_state
-from quorate.recipes.jobs.state import Definition, JobState
 from quorate.recipes.jobs.status import JobKind, RunOutcome
+from quorate.recipes.jobs.storage.repository import JobRepository, decode_state
+from quorate.recipes.jobs.storage.state import Definition, JobState
 from quorate.store.api.errors import outcome_of
 from quorate.store.etcd.errors import EtcdError
 from quorate.store.etcd.schema import Method

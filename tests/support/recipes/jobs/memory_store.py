@@ -7,8 +7,8 @@ from unittest import mock
 import msgspec
 
 from quorate import Item, OutcomeUnknown, RunRecord
-from quorate.recipes.jobs.repository import JobRepository, decode_state
-from quorate.recipes.jobs.state import JobState
+from quorate.recipes.jobs.storage.repository import JobRepository, decode_state
+from quorate.recipes.jobs.storage.state import JobState
 from quorate.store.health.registry import HealthRegistry
 
 

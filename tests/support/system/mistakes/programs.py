@@ -30,8 +30,8 @@ TIMEOUT_S = 3.0
 PRELOADED = (
     "django.core.management", "django.db.backends.sqlite3.base", "django.db.models", "psycopg",
     "quorate.cli.service.worker", "quorate.store.transports.etcd.transport",
-    "quorate.recipes.jobs.monitor", "quorate.recipes.jobs.scheduled_job",
-    "quorate.recipes.jobs.singleton", "quorate.sql.outbox.relay",
+    "quorate.recipes.jobs.operations.monitor", "quorate.recipes.jobs.running.scheduled_job",
+    "quorate.recipes.jobs.running.singleton", "quorate.sql.outbox.relay",
 )  # fmt: skip
 
 

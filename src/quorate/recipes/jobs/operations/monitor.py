@@ -1,0 +1,120 @@
+"""Notices when a client's jobs are not running, even though no request has failed.
+
+A standby worker, or one that waits for a nightly run, mostly waits on a watch, and a watch waits
+for as long as an outage lasts. So the monitor looks at the store once a second, and at each job
+that may have a problem.
+"""
+
+import asyncio
+import functools
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from quorate._util import clock
+from quorate._util.tasks import TaskSet
+from quorate.recipes.keys.core import ClientCore
+from quorate.store.api.errors import ServiceError
+from quorate.store.health.heartbeat import DIRECTORY_VARIABLE, HeartbeatFile
+from quorate.store.health.problems import HealthProblem, HealthReason
+from quorate.store.health.registry import STALL_S
+lazy from quorate.recipes.jobs.running.worker import Worker
+
+INTERVAL_S = 1.0
+PROBE_AFTER_S = 4.0
+"""The store is probed only if no lease was renewed for this long. With the default TTL, a worker
+renews its registration every 3.3 s, so monitoring costs no requests while the store is up."""
+PROBE_TIMEOUT_MIN_S = 3.0
+"""A probe outlasts a normal election, even if the client's timeout is shorter."""
+
+
+class JobMonitor:
+    """Checks the health of a client's workers from `start` to `stop`, and writes the heartbeat."""
+
+    def __init__(self, core: ClientCore, workers: Sequence[Worker]) -> None:
+        self._core = core
+        self._workers = workers
+        self._to_check = dict.fromkeys(workers)  # an ordered set, so that idle jobs cost nothing
+        for worker in workers:
+            check_soon = functools.partial(self._to_check.setdefault, worker)
+            worker.on_queued = worker.versions.on_change = check_soon
+        self._connection = core.health.indicator("worker")
+        self._progress = core.health.indicator("worker")
+        self._heartbeat = core.health.indicator("heartbeat")
+        directory = os.environ.get(DIRECTORY_VARIABLE)
+        self._file = HeartbeatFile(Path(directory)) if directory else None
+        self._tasks = TaskSet()
+        self._had_blocked_fence = False
+
+    def start(self) -> None:
+        """Start monitoring, on the event loop that runs the workers."""
+        self._tasks.spawn(self._keep_checking())
+        if self._workers:
+            self._tasks.spawn(self._keep_probing(self._workers[0].repository.state))
+
+    def stop(self, *, has_failed: bool) -> None:
+        """Stop monitoring. After a failure, the heartbeat file remains, and tells the cause."""
+        self._tasks.cancel_soon()
+        for indicator in self._connection, self._progress, self._heartbeat:
+            indicator.close()
+        if has_failed:
+            self._write_heartbeat(has_stopped=True)
+        elif self._file is not None:
+            self._file.remove()
+
+    async def _keep_checking(self) -> None:
+        while True:
+            self._progress.expect_progress(
+                HealthReason.STALLED,
+                f"the process was paused, or its event loop blocked, for more than {STALL_S:g} s",
+                "unless the process was paused, move blocking calls out of `async def` functions",
+            )
+            problems = self._core.health.snapshot().problems
+            self._note_blocked_fences(problems)
+            for worker in list(self._workers if problems else self._to_check):
+                worker.check_health()
+                if worker.is_quiet:
+                    self._to_check.pop(worker, None)
+            self._write_heartbeat()
+            await asyncio.sleep(INTERVAL_S)
+
+    def _note_blocked_fences(self, problems: Sequence[HealthProblem]) -> None:
+        # To the store, a function that waits at a fence looks as if it were working.
+        causes = {
+            it.subject: it.cause for it in problems if it.reason is HealthReason.FENCE_BLOCKED
+        }
+        if causes or self._had_blocked_fence:
+            for worker in self._workers:
+                worker.note_blocked_fences(causes)
+        self._had_blocked_fence = bool(causes)
+
+    async def _keep_probing(self, key: bytes) -> None:
+        core = self._core
+        # A probe must fail even before a bootstrap, for which the default timeout waits.
+        timeout_s = min(max(float(core.timeout), PROBE_TIMEOUT_MIN_S), STALL_S)
+        responded_at = clock.now()
+        while True:
+            await asyncio.sleep(INTERVAL_S)
+            if clock.now() > max(responded_at, core.renewed_at) + PROBE_AFTER_S:
+                try:
+                    await core.get(key, timeout_s)
+                except ServiceError as error:
+                    self._connection.report_error(error, "no job can start")
+                    continue
+                responded_at = clock.now()
+                core.health.note_response()
+            self._connection.recover()
+
+    def _write_heartbeat(self, *, has_stopped: bool = False) -> None:
+        if self._file is None:
+            return
+        try:
+            self._file.write(self._core.health.snapshot(), has_stopped=has_stopped)
+        except OSError as error:
+            self._heartbeat.report(
+                HealthReason.HEARTBEAT_FAILED,
+                f"cannot write the file for `quorate health`: {error}",
+                f"set {DIRECTORY_VARIABLE} to a writable directory",
+            )
+        else:
+            self._heartbeat.recover()

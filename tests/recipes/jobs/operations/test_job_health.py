@@ -1,0 +1,201 @@
+"""Which problems a worker reports for a state of its job, and when they end."""
+
+import asyncio
+import time
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import HealthReason, JobKind, StoreFull, Unavailable
+from quorate.errors import BadMessage
+from quorate.recipes.jobs.operations import job_health
+from quorate.recipes.jobs.operations.job_health import SETTLE_S, STABLE_S, JobHealth
+from quorate.recipes.jobs.status import job_argument
+from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState
+from quorate.store.health import registry
+from quorate.store.health.registry import STALL_S, HealthRegistry
+from support.recipes.jobs.workers import Workers
+from support.simulator import World, simulate
+
+SINGLETON = Definition(JobKind.SINGLETON)
+SCHEDULE = Definition(JobKind.SCHEDULE, interval_s=1)
+RUNNING = [DueRun(0, attempt=Attempt(1, "worker", 0))]
+TTL_S = 10
+NO_TABLE = OSError("no such table: quorate_outbox")
+
+
+@pytest.fixture
+def now() -> Iterator[mock.Mock]:
+    """The clock, which a test sets with `return_value`."""
+    clock = mock.Mock(**{"now.return_value": 0})
+    with mock.patch.object(job_health, "clock", clock), mock.patch.object(registry, "clock", clock):
+        yield clock.now
+
+
+def health_of(definition: Definition) -> JobHealth:
+    return JobHealth(HealthRegistry(), "job", definition, TTL_S, "shop")
+
+
+def state_of(definition: Definition, **fields: Any) -> JobState:
+    return JobState("job", definition, 1, 0, 0, **fields)
+
+
+def reasons(health: JobHealth) -> set[HealthReason]:
+    return {problem.reason for problem in health._registry.snapshot().problems}
+
+
+@pytest.mark.parametrize(
+    ("definition", "error", "reason"),
+    [
+        (SINGLETON, OSError(), HealthReason.SINGLETON_FAILING),
+        (SINGLETON, StoreFull("it is full"), HealthReason.STORE_FULL),
+        (SINGLETON, NO_TABLE, HealthReason.MISSING_TABLE),
+        (SCHEDULE, StoreFull("it is full"), HealthReason.RUN_FAILED),
+        (SCHEDULE, NO_TABLE, HealthReason.RUN_FAILED),
+    ],
+)
+def test_the_failure_of_a_singleton_is_diagnosed_and_that_of_a_run_is_a_warning(
+    definition: Definition, error: Exception, reason: HealthReason
+) -> None:
+    health = health_of(definition)
+    health.report_failure(error)
+    assert reasons(health) == {reason}
+
+
+@pytest.mark.parametrize(
+    ("state", "after_s", "has_recovered"),
+    [
+        (state_of(SCHEDULE), SETTLE_S - 1, False),
+        (state_of(SCHEDULE), SETTLE_S + 1, True),
+        (state_of(SCHEDULE, failures=1, runs=RUNNING), STABLE_S + 1, False),
+        (state_of(SINGLETON, failures=1, runs=RUNNING), STABLE_S - 1, False),
+        (state_of(SINGLETON, failures=1, runs=RUNNING), STABLE_S + 1, True),
+        (state_of(SINGLETON, failures=1), STABLE_S + 1, False),
+    ],
+)
+def test_a_failure_ends_after_a_success_or_once_a_singleton_keeps_running(
+    now: mock.Mock, state: JobState, after_s: float, has_recovered: bool
+) -> None:
+    health = health_of(state.definition)
+    now.return_value = 100
+    health.report_failure(OSError())
+    health.check(state, None)
+    now.return_value += after_s
+    health.check(state, None)
+    assert bool(reasons(health)) != has_recovered
+
+
+@pytest.mark.parametrize(
+    ("error", "renewed_at", "after_s", "has_recovered"),
+    [
+        (Unavailable("no leader"), 1, 3, False),
+        (Unavailable("no leader"), 3, 3, True),
+        (Unavailable("no leader"), 0, STALL_S + 1, True),
+        (KeyError(), 3, STALL_S + 1, False),
+    ],
+)
+def test_a_failed_request_is_forgotten_if_its_retry_has_not_failed(
+    now: mock.Mock, error: Exception, renewed_at: float, after_s: float, has_recovered: bool
+) -> None:
+    health = health_of(SINGLETON)
+    health.work.report_error(error, "cannot run")
+    now.return_value = after_s
+    health.check_requests(renewed_at)
+    assert bool(reasons(health)) != has_recovered
+
+
+@pytest.mark.parametrize("reason", [HealthReason.MIXED_CODE, HealthReason.VERSION_INACTIVE])
+def test_a_deployment_is_reported_only_if_it_lasts(now: mock.Mock, reason: HealthReason) -> None:
+    def check(cause: HealthReason | None) -> tuple[bool, set[HealthReason]]:
+        now.return_value += SETTLE_S + 1
+        health.check_name([], has_mixed_code=cause is HealthReason.MIXED_CODE)
+        active = SINGLETON if cause is HealthReason.VERSION_INACTIVE else SCHEDULE
+        health.check(state_of(active), None)
+        return health.has_suspicion, reasons(health)
+
+    health = health_of(SCHEDULE)
+    assert check(reason) == (True, set())
+    assert check(reason) == (True, {reason})
+    assert check(None) == (False, set())
+
+
+def test_a_name_clash_replaces_the_inactive_version_that_it_causes(now: mock.Mock) -> None:
+    health = health_of(SCHEDULE)
+    for modules in [], [], ["billing", "search"]:
+        now.return_value += SETTLE_S + 1
+        health.check_name(modules, has_mixed_code=False)
+        health.check(state_of(SINGLETON), None)
+    assert reasons(health) == {HealthReason.JOB_NAME_CLASH}
+
+
+@pytest.mark.parametrize(
+    ("state", "queued_at", "is_reported"),
+    [
+        (state_of(SCHEDULE, recorded=1), 0, True),
+        (state_of(SCHEDULE), 2, False),
+        (state_of(SCHEDULE), None, False),
+        (state_of(SCHEDULE, runs=RUNNING), 0, False),
+        (state_of(SINGLETON), 0, True),
+        (state_of(SINGLETON, recorded=1), 0, True),
+        (state_of(SINGLETON, recorded=1, is_held=True), 0, False),
+        (state_of(SINGLETON, recorded=1, retry_at=30), 0, False),
+    ],
+)
+def test_a_long_wait_for_the_lock_is_reported_unless_a_worker_may_hold_it(
+    now: mock.Mock, state: JobState, queued_at: float | None, is_reported: bool
+) -> None:
+    health = health_of(state.definition)
+    health.check(state, None)
+    now.return_value = TTL_S + SETTLE_S + 1
+    health.check(state, queued_at)
+    assert reasons(health) == ({HealthReason.LOCK_HELD} if is_reported else set())
+
+
+def test_an_unusable_state_is_reported_until_it_is_replaced() -> None:
+    health = health_of(SCHEDULE)
+    health.check_state(BadMessage("not JSON"))
+    health.check(None, None)
+    assert reasons(health) == {HealthReason.INVALID_VALUE}
+    health.check_state(None)
+    assert not reasons(health)
+
+
+def test_a_remedy_names_the_namespace_and_all_problems_end_with_the_worker() -> None:
+    health = health_of(SCHEDULE)
+    health.check(state_of(SCHEDULE, is_paused=True), None)
+    assert "resume job --namespace shop" in health._registry.snapshot().problems[0].remedy
+    health.check_name(["billing", "search"], has_mixed_code=False)
+    health.close()
+    assert not reasons(health)
+
+
+def test_a_remedy_has_no_option_for_an_empty_namespace() -> None:
+    assert job_argument("job", "") == "job"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("moves_s", "is_postponed"), [(3, True), (0, False), (-3, False)])
+@pytest.mark.parametrize("ahead_s", [-1, 20])
+@simulate(seeds=1)
+async def test_a_start_that_each_restart_postpones_is_reported_until_the_job_runs(
+    world: World, ahead_s: float, moves_s: float, is_postponed: bool
+) -> None:
+    workers = Workers(world)
+    start = time.time() + ahead_s
+    reasons, warnings = [], []
+    for number in range(3):
+        host = f"w{number}"
+        start_at = datetime.fromtimestamp(start + number * moves_s, UTC)
+        workers.start(host, period_s=20, start_at=start_at)
+        await asyncio.sleep(3)
+        reasons.append([problem.reason for problem in workers.clients[host].health().problems])
+        warnings.append(sum("start_at" in event.what for event in world.events))
+        if number < 2:
+            world.host(host).terminate()
+    assert reasons == [[], [], [HealthReason.JOB_POSTPONED] * is_postponed]
+    assert warnings == ([0, 1, 2] if is_postponed else [0, 0, 0])
+    await asyncio.sleep(20)
+    assert (workers.hosts["report"], workers.clients["w2"].health().problems) == (["w2"], ())

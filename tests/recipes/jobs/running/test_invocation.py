@@ -1,0 +1,225 @@
+"""Plain functions as jobs, in real threads and with a real store."""
+
+import asyncio
+import contextlib
+import contextvars
+import sys
+import threading
+from collections.abc import AsyncIterator, Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
+from quorate.recipes.jobs.running import invocation
+from quorate.recipes.jobs.running.invocation import JobInvocation, Wrapper
+from support.simulator import World, simulate
+
+NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
+TENANT = contextvars.ContextVar[str]("tenant")
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("store")
+
+
+async def status_when(
+    client: AsyncClient, name: str, condition: Callable[[JobStatus], object]
+) -> JobStatus:
+    async with asyncio.timeout(60):
+        while True:
+            for status in await client.jobs.list():
+                if status.name == name and condition(status):
+                    return status
+            await asyncio.sleep(0.02)
+
+
+@contextlib.asynccontextmanager
+async def triggered(client: AsyncClient, name: str) -> AsyncIterator[None]:
+    async with client.lifespan():
+        await status_when(client, name, lambda status: status.workers)
+        await client.jobs.trigger(name)
+        yield
+
+
+@pytest.mark.slow
+def test_a_thread_has_wrappers_but_no_context_and_cannot_end_the_program(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    seen: list[object] = []
+
+    @contextlib.contextmanager
+    def wrapper(_: object) -> Iterator[None]:
+        seen.append(threading.current_thread())
+        yield
+
+    @client.cron(NEVER, attempts=1)
+    def exits() -> None:
+        seen.extend([threading.current_thread(), TENANT.get("none")])
+        sys.exit(3)
+
+    async def body() -> None:
+        TENANT.set("shop")
+        client.add_hook(wrapper)
+        async with triggered(client, "exits"):
+            status = await status_when(client, "exits", lambda status: status.last_run)
+        assert status.last_run is not None
+        assert "SystemExit(3)" in status.last_run.reason
+
+    asyncio.run(body())
+    assert seen[0] is not threading.main_thread()
+    assert seen == [seen[0], seen[0], "none"]
+
+
+@pytest.mark.parametrize("asks", [False, True])
+def test_a_function_that_was_told_to_stop_is_not_done(folder: Path, asks: bool) -> None:
+    """One that never asks keeps its lock beyond the grace period, and is done when it returns."""
+    client = AsyncClient(folder, timeout=60)
+    name = f"asks-{asks}"
+    entered = threading.Event()
+    may_end = threading.Event()
+
+    @client.cron(NEVER, name=name)
+    def job(run: JobRun) -> None:
+        entered.set()
+        may_end.wait(60)
+        if asks:
+            run.sleep(60)
+
+    async def body() -> JobStatus:
+        async with triggered(client, name):
+            await asyncio.to_thread(entered.wait, 60)
+            await client._scheduler.stop(0)
+            assert (await status_when(client, name, lambda status: not status.workers)).holder
+            may_end.set()
+            return await status_when(client, name, lambda status: not status.holder)
+
+    last_run = asyncio.run(body()).last_run
+    assert (last_run and last_run.outcome) == (None if asks else RunOutcome.DONE)
+
+
+def test_a_thread_beyond_its_time_limit_is_visible_and_told_to_stop(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    may_end = threading.Event()
+
+    @client.cron(NEVER, time_limit=0.05, attempts=1)
+    def hangs(run: JobRun) -> None:
+        may_end.wait(60)
+        run.sleep(60)
+
+    async def body() -> JobStatus:
+        async with triggered(client, "hangs"):
+            assert (await status_when(client, "hangs", lambda status: status.overdue)).holder
+            may_end.set()
+            return await status_when(client, "hangs", lambda status: status.last_run)
+
+    last_run = asyncio.run(body()).last_run
+    assert last_run is not None
+    assert last_run.reason.startswith("TimeoutError")
+    assert "0.05 s" in last_run.reason
+
+
+@pytest.mark.slow
+def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    tokens: list[int] = []
+
+    @client.singleton("import", ttl=3)
+    def work(run: SingletonRun) -> None:
+        tokens.append(run.token)
+        run.sleep(600)
+
+    async def body() -> None:
+        async with client.lifespan():
+            await status_when(client, "import", lambda _: tokens)
+            assert await client.break_lock("import")
+            await status_when(client, "import", lambda _: len(tokens) > 1)
+
+    asyncio.run(body())
+    assert tokens[0] < tokens[1]
+
+
+def error_of(function: Callable[[], object], *wrappers: Wrapper) -> BaseException | None:
+    async def invoke() -> BaseException | None:
+        call = JobInvocation(function, wrappers)
+        await asyncio.wait({call.task})
+        return call.error
+
+    return asyncio.run(invoke())
+
+
+@pytest.mark.parametrize("is_decorated", [False, True])
+def test_an_exit_in_a_coroutine_is_a_failure_that_its_wrappers_see(is_decorated: bool) -> None:
+    async def exits() -> None:
+        sys.exit(3)
+
+    wrapper = mock.MagicMock()
+    error = error_of(mock.Mock(side_effect=exits) if is_decorated else exits, wrapper)
+    assert isinstance(error, RuntimeError)
+    assert isinstance(error.__cause__, SystemExit)
+    assert wrapper().__exit__.call_args.args[-2] is error.__cause__
+
+
+def test_a_keyboard_interrupt_ends_the_program_only_in_the_main_thread() -> None:
+    async def interrupted() -> None:
+        raise KeyboardInterrupt
+
+    with ThreadPoolExecutor(1) as pool:
+        in_thread = pool.submit(error_of, interrupted)
+    assert in_thread.exception() is None
+    assert isinstance(in_thread.result(), RuntimeError)
+    with pytest.raises(KeyboardInterrupt):
+        error_of(interrupted)
+
+
+@pytest.mark.parametrize(
+    ("has_gevent", "error", "is_passed"),
+    [(True, SystemExit, True), (True, StopIteration, False), (False, SystemExit, False)],
+)
+def test_an_exit_reaches_the_main_greenlet_under_gevent(
+    has_gevent: bool, error: type[BaseException], is_passed: bool
+) -> None:
+    with mock.patch.object(invocation, "greenlets", is_patched=lambda: has_gevent) as greenlets:
+        assert isinstance(error_of(mock.Mock(side_effect=error)), RuntimeError)
+    assert greenlets.pass_to_main.called == is_passed
+
+
+def test_a_hook_that_cannot_start_fails_the_run_even_if_another_suppresses_its_error() -> None:
+    function = mock.Mock()
+    error = error_of(function, lambda: contextlib.suppress(OSError), mock.Mock(side_effect=OSError))
+    assert (type(error), function.called) == (RuntimeError, False)
+
+
+@simulate(seeds=1)
+async def test_a_decorated_coroutine_can_be_cancelled_once_it_has_left_its_thread(
+    world: World,
+) -> None:
+    call = JobInvocation(lambda: asyncio.sleep(10))
+    await asyncio.sleep(1)
+    assert call.cancel()
+    await asyncio.wait({call.task})
+    assert isinstance(call.error, asyncio.CancelledError)
+    assert not call.cancel()
+
+
+def test_only_a_coroutine_inherits_context_variables() -> None:
+    """A blocking job starts like a plain thread, and sees only what a hook sets. A coroutine keeps
+    asyncio's rule, also behind a decorator that is a plain `def`."""
+    seen = []
+
+    def blocking() -> None:
+        seen.append(TENANT.get("none"))
+
+    async def coroutine() -> None:
+        blocking()
+
+    async def body() -> None:
+        TENANT.set("shop")
+        for hooks in [], [lambda: contextlib.nullcontext(TENANT.set("hook"))]:
+            for function in blocking, coroutine, lambda: coroutine():
+                await JobInvocation(function, hooks).task
+
+    asyncio.run(body())
+    assert seen == ["none", "shop", "shop", "hook", "hook", "hook"]
