@@ -200,7 +200,14 @@ def test_the_lock_timeout_of_a_session_is_kept_and_obeyed(ledger):
 
 
 @pytest.mark.parametrize("kind", database_cases(["postgres"]))
-def test_a_writer_with_an_old_snapshot_does_not_overlook_the_reader_that_it_waited_for(ledger):
+@pytest.mark.parametrize("has_plpgsql", [True, False])
+def test_a_writer_with_an_old_snapshot_does_not_overlook_the_reader_that_it_waited_for(
+    ledger, has_plpgsql, request
+):
+    """Only PL/pgSQL can raise the code on which programs retry."""
+    if not has_plpgsql:
+        ledger.database.sql("DROP EXTENSION plpgsql")
+        request.addfinalizer(lambda: ledger.database.sql("CREATE EXTENSION plpgsql"))
     ledger.begin(writer(1)).commit()
     late = ledger.begin(reader(5))
     connection = ledger.connect(options=r"-c default_transaction_isolation=repeatable\ read")
@@ -210,7 +217,9 @@ def test_a_writer_with_an_old_snapshot_does_not_overlook_the_reader_that_it_wait
         sleeping = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
         wait_until(lambda: ledger.database.sql(sleeping))
         late.commit()
-        assert waiting.exception(HANG_S).sqlstate == "40001"
+        error = waiting.exception(HANG_S)
+    assert "could not serialize" in str(error)
+    assert (error.sqlstate == "40001") == has_plpgsql
 
 
 @pytest.mark.parametrize("kind", database_cases(["postgres"]))

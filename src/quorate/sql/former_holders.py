@@ -96,13 +96,20 @@ _TERMINATE = (
     "AND (NOT rolsuper OR current_setting('is_superuser') = 'on') "
     "AND (pg_has_role(usesysid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))"
 )
-_HAS_ONE_SNAPSHOT = (
-    "SELECT 1 WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
+_IN_ONE_SNAPSHOT = (
+    "SELECT EXISTS (SELECT FROM pg_language WHERE lanname = 'plpgsql' "
+    "AND has_language_privilege(oid, 'USAGE')) "
+    "WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
 )
+_HAS_WAITED = (
+    "'could not serialize access, because this transaction has waited for another one at the fence'"
+)
+# Programs retry on SQLSTATE 40001, which plain SQL cannot raise. For a role that may not use DO, a
+# cast aborts the transaction with the same message, but with another code.
 _FAIL_TO_SERIALIZE = (
-    "DO $$ BEGIN RAISE serialization_failure USING MESSAGE = 'could not serialize access, because "
-    "this transaction has waited for another one at the fence'; END $$"
+    f"DO $$ BEGIN RAISE serialization_failure USING MESSAGE = {_HAS_WAITED}; END $$"
 )
+_FAIL_WITHOUT_PLPGSQL = f"SELECT CAST({_HAS_WAITED} AS integer)"
 
 
 async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_shared: bool) -> None:
@@ -135,8 +142,9 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
     # At REPEATABLE READ, this transaction would miss what it has waited for. If that was a writer,
     # the server notices the changed token by itself, but readers leave the token as it is.
     may_miss = not is_shared and set(first.values()) != {Role.WRITER}
-    if may_miss and await sql.fetch(_HAS_ONE_SNAPSHOT):
-        await sql.execute(_FAIL_TO_SERIALIZE)
+    if may_miss and (rows := await sql.fetch(_IN_ONE_SNAPSHOT)):
+        [(has_plpgsql,)] = rows
+        await sql.execute(_FAIL_TO_SERIALIZE if has_plpgsql else _FAIL_WITHOUT_PLPGSQL)
 
 
 async def _terminate(sql: SqlConnection, session: int, transaction: str) -> bool:
