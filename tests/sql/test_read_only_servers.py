@@ -12,7 +12,7 @@ import pytest
 
 import quorate
 from quorate._util.database_state import POSTGRES_IS_WRITABLE
-from quorate.sql import Coordinator, DatabaseUnsuitable, Outbox, create_outbox
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, Outbox, create_outbox
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.sources import connector
 from quorate.sql.two_phase import check_database, requirements
@@ -192,3 +192,28 @@ def test_a_setting_of_the_session_does_not_hide_that_the_server_is_read_only(
         connection.execute("SET default_transaction_read_only = off")
         assert connection.execute(f"SELECT {POSTGRES_IS_WRITABLE}").fetchall() == [(False,)]
         assert connection.execute("SHOW transaction_read_only").fetchall() == [("off",)]
+
+
+@pytest.mark.parametrize("read_only", ["server", "role"])
+def test_an_open_transaction_is_aborted_once_its_server_is_read_only(
+    client: quorate.Client, stack: contextlib.ExitStack, read_only: str
+) -> None:
+    """PostgreSQL would let it commit. A role that is read-only by default may still write."""
+    database = stack.enter_context(Postgres()).create_database()
+    database.sql("CREATE TABLE orders (id integer)")
+    coordinator = Coordinator(client, {"shop": database.url()}, recover=False)
+    stack.enter_context(coordinator).install()
+    options = "-c default_transaction_read_only=on" * (read_only == "role")
+    connection = stack.enter_context(psycopg.connect(database.url(), options=options))
+    connection.read_only = False
+    is_aborted = read_only == "server"
+    with (
+        pytest.raises(Aborted, match="read-only") if is_aborted else contextlib.nullcontext(),
+        coordinator.transaction() as tx,
+    ):
+        tx.enlist(connection).execute("INSERT INTO orders VALUES (1)")
+        if is_aborted:
+            make_read_only(database)
+            default = "SHOW default_transaction_read_only"
+            wait_until(lambda: connection.execute(default).fetchall() == [("on",)])
+    assert database.sql("SELECT count(*) FROM orders") == [(0 if is_aborted else 1,)]
