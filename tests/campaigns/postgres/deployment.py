@@ -53,6 +53,9 @@ class Observer(Protocol):
     def losing(self) -> contextlib.AbstractContextManager[None]:
         """What is written within this block may be lost."""
 
+    def unharmed(self) -> contextlib.AbstractContextManager[None]:
+        """A program must notice nothing of this block but an outage."""
+
     def before_loss(self) -> None:
         """What is written now is certainly lost."""
 
@@ -135,8 +138,8 @@ class Deployment:
         self.primary.restart()
 
     def clean_restart(self) -> None:
-        self.primary.stop(signal.SIGINT)
-        self.primary.start()
+        with self.observer.unharmed():
+            self.primary.restart_cleanly()
 
     def name_leads_to_standby(self) -> None:
         """As during a switchover that is called off. Sessions on the standby stay open."""

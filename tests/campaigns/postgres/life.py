@@ -11,6 +11,7 @@ hidden      a list of the transactions in doubt has each of them
 recovery    each coordinator finishes an abandoned transaction
 transfer    a transaction is in both databases or in neither, as its caller was told
 outbox      each message that the database has kept is delivered, and none ahead of an earlier one
+unharmed    a clean restart leaves TTLs, fenced holds, groups, watches and named ids as they are
 progress    all programs succeed again, without having been restarted
 
 To run it: `PYTHONPATH=tests python -m campaigns.postgres.life SECONDS [SEED]`. It runs all events
@@ -30,6 +31,7 @@ import psycopg
 
 import quorate
 from campaigns.live_faults import logging_to, main
+from campaigns.postgres import bystander
 from campaigns.postgres.deployment import DATABASES, EVENTS, GRACE_S, ROUTES, Deployment
 from campaigns.postgres.programs import Programs
 from quorate.sql import Coordinator
@@ -91,6 +93,14 @@ class Life:
         losses.append((began_s := time.monotonic(), float("inf")))
         yield
         losses[-1] = began_s, self._lost_until_s
+
+    @contextlib.contextmanager
+    def unharmed(self) -> Iterator[None]:
+        with contextlib.ExitStack() as stack:
+            for route in ROUTES:
+                options = f"failover_grace={HANG_S}&store=bystander{next(self._numbers)}"
+                stack.enter_context(bystander.unharmed(f"{self._site.url(route)}?{options}"))
+            yield
 
     def before_loss(self) -> None:
         """Let all programs write, and let a holder take a lock and never hear of the loss."""

@@ -1,8 +1,10 @@
 """PostgreSQL servers for tests: a primary, and a streaming standby that can be promoted."""
 
 import contextlib
+import itertools
 import shutil
 import signal
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, ClassVar, Self
 
@@ -57,6 +59,16 @@ class Postgres(Server):
                 raise
             advice = "on Fedora: sudo dnf install postgresql-contrib"
             raise Missing(f"PostgreSQL lacks pg_stat_statements\n{advice}") from error
+
+    def restart_cleanly(self) -> None:
+        """Shut it down, and start it again."""
+        self.stop(signal.SIGINT)
+        self.start()
+
+    def outages(self) -> Callable[[], None]:
+        """Return a function that causes, in turn, the two outages that are no failover."""
+        outages = itertools.cycle((self.restart_cleanly, self.crash_in_place))
+        return lambda: next(outages)()
 
     def crash_in_place(self) -> None:
         """Kill one of its processes, as the OOM killer does, and wait until it has recovered.

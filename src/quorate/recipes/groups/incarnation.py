@@ -76,7 +76,7 @@ class Incarnation:
     def _require_same_store(self, store_id: int) -> None:
         # After a failover that lost writes, revisions are used again for other writes. A member
         # that carried on would have delivered messages that a slower member never gets.
-        if store_id != self._store_id:
+        if not self._core.is_same_store(store_id, self._store_id):
             raise WrongStore("the store has failed over, or was restored or replaced")
 
     async def follow(self, deliver: Callable[[GroupView | MessageBatch], None]) -> None:

@@ -24,7 +24,7 @@ decision here requires an existing, open counter, so deleting a closed one keeps
 A transaction that began before a failover or a restore may have lost its decision. If an operator
 or its own coordinator decides such a transaction, that *adoption* is recorded under a key of its
 own, which is never changed or deleted. A clean restart of PostgreSQL also gives the store a new id,
-but loses no decision, so the counters of such a *complete* id are treated like the present ones.
+but loses no decision, so recovery treats the counters of such a *complete* id like present ones.
 
 A store has one log for each name, and users need the read and write permissions for that name.
 """
@@ -140,7 +140,8 @@ class DecisionLog:
 
     def take(self) -> DecisionCounter:
         """Return an idle counter or a new one, for the exclusive use of one transaction."""
-        store_id = self._store_id or self._learn_store_id()
+        is_current = self._store_id and self._store_id not in self._complete_ids()
+        store_id = self._store_id if is_current else self._learn_store_id()
         while True:
             try:
                 counter = self._idle.pop()
@@ -290,7 +291,11 @@ class DecisionLog:
         # Each write names the store that it is meant for. Suppose a backup is taken while a counter
         # is open, recovery then closes the counter and rolls back, and the backup is restored. The
         # counter is open again, so without the id a paused coordinator's decision would succeed.
-        put = key.put(msgspec.json.encode(record))
+        #
+        # The put names it too, because the transaction's own id also passes after a clean restart.
+        # A decision made then would be missing from a copy of the stopped server, whose recovery
+        # takes the former id for complete, and would roll back a committed transaction.
+        put = msgspec.structs.replace(key.put(msgspec.json.encode(record)), store_id=store_id)
         try:
             return self._txn(condition, then=[put], store_id=store_id).succeeded
         except WrongStore:

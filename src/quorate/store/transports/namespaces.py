@@ -185,6 +185,9 @@ class NamespacedTransport(ClientTransport):
     def has_kept_writes(self, store_id: int) -> bool:
         return self._transport.has_kept_writes(store_id)
 
+    def present_id(self, store_id: int) -> int:
+        return self._transport.present_id(store_id)
+
     def when_closed(self) -> asyncio.Future[None]:
         return self._transport.when_closed()
 

@@ -52,6 +52,12 @@ class ClientTransport(Protocol):
     def has_kept_writes(self, store_id: int) -> bool:
         """Check whether all that the client saw under an earlier store id is known to remain."""
 
+    def present_id(self, store_id: int) -> int:
+        """Return the id under which a request is served that names `store_id`.
+
+        The two differ only after a clean restart of PostgreSQL.
+        """
+
     def when_closed(self) -> asyncio.Future[None]:
         """Return a future that is done after `stop`."""
 

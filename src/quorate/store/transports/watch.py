@@ -123,11 +123,6 @@ class WatchBuffer:
         self._fragments = []
         self.is_paced = False
 
-    def continue_in(self, store_id: int) -> None:
-        """Keep the revision, in a store that has the same history up to there."""
-        self.interrupt()
-        self._position = self._position._replace(store_id=store_id)
-
     def request(self, progress: LinkProgress, *, snapshot: bool = False) -> messages.Watch:
         """Return the request that resumes the watch from its position, or from a new snapshot."""
         self.interrupt()
@@ -228,17 +223,10 @@ class WatchTable:
     Args:
         ids: The source of ids for requests.
         send: Sends a message to the leader, if there is a link.
-        successor_of: Returns the store's id if the store has all writes of a former id, or else 0.
     """
 
-    def __init__(
-        self,
-        ids: Iterator[int],
-        send: Callable[[Any], None],
-        successor_of: Callable[[int], int] = lambda _: 0,
-    ) -> None:
+    def __init__(self, ids: Iterator[int], send: Callable[[Any], None]) -> None:
         self._ids = ids
-        self._successor_of = successor_of
         self._send = send
         self._watches: dict[int, WatchBuffer] = {}
         self._unestablished: dict[WatchBuffer, None] = {}
@@ -312,13 +300,8 @@ class WatchTable:
         watch = self._watches.get(response.id)
         if watch is None:
             return
-        is_compacted = response.code is Code.COMPACTED
-        if is_compacted and watch.spec.resync:
+        if response.code is Code.COMPACTED and watch.spec.resync:
             self._send(watch.request(self._progress, snapshot=True))
-        elif is_compacted and (id := self._successor_of(watch.position.store_id)):
-            # A clean restart of PostgreSQL changes the store's id, but continues its history.
-            watch.continue_in(id)
-            self._send(watch.request(self._progress))
         else:
             self.end(watch)
             watch.fail(response.error())

@@ -1,14 +1,26 @@
-"""A clean restart changes the store's id, but writes, locks and watches continue."""
+"""A clean restart changes the store's id, but programs continue unless they have lost writes."""
 
 import asyncio
 import contextlib
+from unittest import mock
 
 import pytest
 
-from campaigns.postgres.guards import started
+from campaigns.postgres.bystander import Visits
+from campaigns.postgres.guards import Program, started
 from campaigns.postgres.seeded import GRACE_S, database, fail_over, restart_cleanly
-from quorate import Compacted, OutcomeUnknown, WritesLost
+from quorate import (
+    AsyncReplicated,
+    Compacted,
+    Excluded,
+    LockLost,
+    OutcomeUnknown,
+    WritesLost,
+    WrongStore,
+)
 from quorate.client.async_client import core_of
+from quorate.store.state.state_machine import StateMachine
+from support.recipes.objects import copy_of
 from support.simulator import World, simulate
 
 
@@ -41,7 +53,7 @@ async def test_a_holder_keeps_its_lock_and_the_next_gets_it_at_once(world: World
         a, b = await started(world, "a", "b")
         lock, token = await a.acquire(GRACE_S)
         restart_cleanly(world, server)
-        await b.put("changes the epoch")
+        await b.put("changes the id")
         assert await a.holds(lock)
         await a(lock.release)
         async with asyncio.timeout(GRACE_S / 2):
@@ -50,7 +62,7 @@ async def test_a_holder_keeps_its_lock_and_the_next_gets_it_at_once(world: World
 
 @pytest.mark.parametrize("is_lost", [False, True])
 @simulate(seeds=1)
-async def test_a_process_that_has_missed_two_epochs_is_told_only_of_a_real_loss(
+async def test_a_process_that_has_missed_several_restarts_is_told_only_of_a_real_loss(
     world: World, is_lost: bool
 ) -> None:
     """The log is trimmed in the meantime, so the process cannot compare it with its own copy."""
@@ -112,3 +124,153 @@ async def test_a_watch_continues_without_a_gap_only_after_a_clean_restart(
         watcher.host.resume()
         with contextlib.nullcontext() if is_clean else pytest.raises(Compacted):
             assert await watching == [b"k1", b"k2"]
+
+
+@simulate(seeds=1)
+async def test_a_ttl_runs_on_across_a_clean_restart(world: World) -> None:
+    """The restart comes after 40 of 60 s. If the ttl began again, the key would live for 100 s."""
+    with database(world) as server:
+        (program,) = await started(world, "a")
+        await program.put("lockout", ttl=60)
+        await asyncio.sleep(40)
+        restart_cleanly(world, server)
+        assert await program.get("lockout")
+        await asyncio.sleep(21)
+        assert not await program.get("lockout")
+
+
+@pytest.mark.parametrize("is_clean", [True, False])
+@simulate(seeds=1)
+async def test_fences_of_two_ids_continue_only_across_a_clean_restart(
+    world: World, is_clean: bool
+) -> None:
+    """One lock is acquired before the restart. The write names the id that it has afterwards."""
+    with database(world) as server:
+        holder, other = await started(world, "holder", "other")
+        lock, _ = await holder.acquire(GRACE_S)
+        holder.host.pause()
+        if is_clean:
+            restart_cleanly(world, server)
+        else:
+            fail_over(world, server, server.tables.backup())
+        store_id = (await other(other.client.info)).store_id
+
+        async def write() -> None:
+            with lock.fenced():
+                await holder.client.put("x", "", store_id=store_id)
+                await holder.client.put("y", "")
+
+        holder.host.resume()
+        with contextlib.nullcontext() if is_clean else pytest.raises(LockLost):
+            await holder(write)
+        assert await holder.holds(lock) == is_clean
+
+
+@pytest.mark.parametrize("is_trimmed", [False, True])
+@simulate(seeds=1)
+async def test_a_copy_of_the_stopped_server_ends_only_what_has_seen_its_original_go_on(
+    world: World, is_trimmed: bool
+) -> None:
+    """The copy has all that was written under the first id, and nothing of the second.
+
+    If the log is trimmed, the witness cannot compare its entries with those of the copy.
+    """
+    with database(world, slots=8) as server:
+        witness, idle = await started(world, "witness", "idle")
+        first_id = (await idle(idle.client.info)).store_id
+        await witness.put("x")
+        idle.host.pause()
+        copy = server.tables.cold_copy()
+        restart_cleanly(world, server)
+        await witness.put("lost", store_id=first_id)
+        second_id = (await witness(witness.client.info)).store_id
+        lock, lost_token = await witness.acquire(GRACE_S)
+        await witness(lock.release)
+        await asyncio.sleep(1)
+        witness.host.pause()
+        fail_over(world, server, copy)
+
+        (new,) = await started(world, "new")
+        assert (await new.acquire(GRACE_S))[1] > lost_token
+        for _ in range(40 * is_trimmed):
+            await new.put("y")
+        idle.host.resume()
+        await idle.put("x", store_id=first_id)
+        with pytest.raises(WrongStore):
+            await idle.put("x", store_id=second_id)
+        witness.host.resume()
+        with pytest.raises(WritesLost):
+            await witness.get("lost")
+        with pytest.raises(WrongStore):
+            await witness.put("follows a lost write", store_id=first_id)
+
+
+@pytest.mark.parametrize("is_clean", [True, False])
+@simulate(seeds=1)
+async def test_a_member_misses_no_message_of_a_clean_restart(world: World, is_clean: bool) -> None:
+    """The reader is paused during the restart and two messages, which no snapshot could replace."""
+    with database(world) as server:
+        reader, sender = await started(world, "reader", "sender")
+
+        async def read() -> list[object]:
+            async with reader.client.join_group("g", "reader", messages=int) as group:
+                await anext(group), await anext(group)  # the two views
+                event = await anext(group)
+                if isinstance(event, Excluded):
+                    return []
+                return [event.body, (await anext(group)).body]
+
+        reading = reader(read)
+        await asyncio.sleep(0.2)
+        membership = sender.client.join_group("g", "sender", messages=int)
+        group = await sender(membership.__aenter__)
+        await asyncio.sleep(0.2)
+        reader.host.pause()
+        if is_clean:
+            restart_cleanly(world, server)
+            for message in 1, 2:
+                await sender(group.send, message)
+        else:
+            fail_over(world, server, server.tables.backup())
+        reader.host.resume()
+        assert await reading == ([1, 2] if is_clean else [])
+
+
+@simulate(seeds=1)
+async def test_an_object_follows_the_new_id_before_it_applies_a_later_call(world: World) -> None:
+    """Otherwise it would take that call for one of the complete id, and overlook its loss."""
+    with database(world) as server:
+        reader, writer = await started(world, "reader", "writer")
+
+        async def opened(program: Program) -> AsyncReplicated[Visits]:
+            return await program.client.replicated("visits", Visits).__aenter__()
+
+        idle, busy = await reader(opened, reader), await writer(opened, writer)
+        await writer(busy.call, Visits.add)
+        restart_cleanly(world, server)
+        await writer(busy.call, Visits.add)
+        await asyncio.sleep(1)
+        assert copy_of(idle).follower.store_id == (await writer(writer.client.info)).store_id
+
+
+@simulate(seeds=1)
+async def test_the_tokens_rise_even_if_the_store_rejects_the_resumption(world: World) -> None:
+    """A full store has no room for the session of that entry, so the restart becomes a failover."""
+    with database(world) as server:
+        (program,) = await started(world, "a")
+        await program.put("x")
+        before = (await program(program.client.info)).store_id
+        with mock.patch.object(StateMachine, "has_room_for_sessions", return_value=False):
+            restart_cleanly(world, server)
+            assert (await program(program.client.info)).store_id > before
+
+
+@simulate(seeds=1)
+async def test_many_processes_find_one_clean_restart_and_no_failover(world: World) -> None:
+    with database(world) as server:
+        programs = await started(world, *"abcde")
+        await asyncio.gather(*(program.put("x") for program in programs))
+        epoch = server.tables.head.epoch
+        restart_cleanly(world, server)
+        await asyncio.gather(*(program.put("x") for program in programs))
+        assert (server.tables.head.epoch, server.tables.head.grace_until_ms) == (epoch, 0)

@@ -11,7 +11,7 @@ in a cluster.
 
 `follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
 `store_clock` and `notifications`. `epochs` has the rule for a failover that loses the end of the
-log, and `restarts` applies it to each start of the server. `admin` has the operations that the
+log, and `restarts` tells a clean restart from a failover. `admin` has the operations that the
 operators' commands need. `connection` and `sql_table` import psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 

@@ -34,7 +34,7 @@ class DatabaseEntry(StrictStruct, frozen=True):
         seen_chain: The hash of the log as far as the author had applied it; 0 for none.
         seen_digest: The digest of the author's store at that point, which readers compare.
         batches: The writes.
-        epoch: For an epoch change, the new epoch.
+        epoch: For an epoch change, the new epoch; for a resumption, the present one; otherwise 0.
         format: The newest format that the author can apply; 0 if it does not say.
     """
 

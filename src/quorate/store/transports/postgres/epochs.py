@@ -1,4 +1,4 @@
-"""Epoch changes: what follows a start of the server, a failover or a restore.
+"""Epoch changes, which follow a failover or a restore, and what follows a clean restart instead.
 
 With asynchronous replication, the primary may grant a lock to A, and die before the standby has the
 entry. The promoted standby knows nothing of A. Without this rule it would grant the same lock to B,
@@ -16,12 +16,14 @@ crash, which looks exactly like the start of a backup (see `restarts`):
 A contender whose key has survived needs no delay. Every lost contender queued behind it, so none of
 them has held the lock for as long as the survivor's lease has been valid without interruption.
 
-A clean restart changes the epoch, too, because the server may have started from a copy of its disk,
-whose original has gone on to issue tokens. But the original then did that in a later epoch, so the
-epoch that ended with the shutdown is *complete*. Its writes in flight and its decisions can thus be
-resolved as usual. A clean restart begins no grace period.
+After a clean restart, the log continues in its epoch, with a *resumption*: an ordinary entry that
+raises the tokens. The server may have started from a copy of its disk, whose original has gone on
+to issue tokens. But the original then did that under a later id, so the id that ended with the
+shutdown is *complete*: each copy has all that was written under it. **A request that names a
+complete id is served under the present one, unless its client has since been shown writes that may
+be lost.** So fences, groups and watches continue; see `link`.
 
-All of this assumes that the old primary has stopped before the epoch change is declared.
+All of this assumes that the old primary has stopped before the new one is used.
 """
 
 import re
@@ -38,7 +40,7 @@ from quorate.store.transports.postgres.table import Append, Head
 GRACE_S = 20.0
 """The default grace period. A longer one lets holders outlast longer outages of the database, and
 delays new contenders for longer after a failover."""
-COMPLETE_IDS_MAX = 256
+LISTED_IDS_MAX = 256
 """After so many more clean restarts, an id counts as one under which writes may have been lost."""
 
 
@@ -60,28 +62,54 @@ def is_change_due(head: Head, lost_epoch: int) -> bool:
     return not head.is_intact or head.epoch <= lost_epoch
 
 
-def declaration(head: Head, lost_epoch: int, *writes: messages.Write) -> Append:
+def declaration(head: Head, lost_epoch: int) -> Append:
     """The request that changes the epoch. If several processes send one, only the first counts."""
     # The new primary's clock may be behind the old one's. An epoch from that clock alone could be
     # lower than the last, and so would the store's new id and its fencing tokens: a fence would
     # then accept the lost holder of a lock, and reject the new one.
     epoch = max(new_epoch(head.clock_ms), head.epoch + 1, lost_epoch + 1)
-    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, 0, 0, list(writes), epoch))
+    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, 0, 0, [], epoch))
     return Append(entry, head.epoch, new_epoch=epoch)
 
 
-def resumption(head: Head, machine: StateMachine) -> Append:
-    """The epoch change for a clean restart. It records that the id of `machine` is complete."""
-    ids = [*complete_ids(machine), machine.store_id][-COMPLETE_IDS_MAX:]
-    put = messages.Put(key_layout.COMPLETE_IDS_KEY, b" ".join(b"%x" % id for id in ids))
-    commands: list[messages.Command] = [messages.OpenSession(), put, messages.CloseSession()]
-    return declaration(head, 0, messages.Write(secrets.randbits(63), 1, 1, 0, commands))
+def resumption(head: Head, machine: StateMachine, now_max_ms: int | None) -> Append:
+    """The entry for a clean restart. It raises the tokens, and lists both ids.
+
+    It consists of commands that every release knows. An epoch change would extend the leases, and
+    a new kind of entry would stop the programs of earlier releases.
+    """
+    former_id = machine.store_id
+    new_id = store_ids.id_of_copy(former_id, machine.revision, new_epoch(head.clock_ms))
+    commands: list[messages.Command] = [
+        messages.OpenSession(),
+        messages.RaiseTokens(store_ids.token_below(new_id)),
+        _add_id(machine, key_layout.COMPLETE_IDS_KEY, former_id),
+        _add_id(machine, key_layout.RESTART_IDS_KEY, new_id),
+        messages.CloseSession(),
+    ]
+    write = messages.Write(secrets.randbits(63), 1, 1, 0, commands)
+    entry = encode_entry(DatabaseEntry(Action.WRITES, RELEASE, 0, 0, [write], head.epoch))
+    return Append(entry, head.epoch, new_epoch=head.epoch, now_max_ms=now_max_ms)
 
 
 def complete_ids(machine: StateMachine) -> list[int]:
     """Return the former ids of a store of which its log has every write, oldest first."""
-    item = machine.keyspace.get(key_layout.COMPLETE_IDS_KEY)
+    return _listed_ids(machine, key_layout.COMPLETE_IDS_KEY)
+
+
+def restart_ids(machine: StateMachine) -> list[int]:
+    """Return the ids that clean restarts have given a store, oldest first."""
+    return _listed_ids(machine, key_layout.RESTART_IDS_KEY)
+
+
+def _listed_ids(machine: StateMachine, key: bytes) -> list[int]:
+    item = machine.keyspace.get(key)
     return [int(id, 16) for id in re.findall(rb"[0-9a-f]+", item[VALUE] if item else b"")]
+
+
+def _add_id(machine: StateMachine, key: bytes, store_id: int) -> messages.Put:
+    ids = [*_listed_ids(machine, key), store_id][-LISTED_IDS_MAX:]
+    return messages.Put(key, b" ".join(b"%x" % id for id in ids))
 
 
 def has_survived(slot: int, epoch: int, head: Head) -> bool:

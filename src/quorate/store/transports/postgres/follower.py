@@ -351,12 +351,17 @@ class LogFollower:
     async def _connect_and_serve(self) -> None:
         table = await self._open_table(self._may_create)
         try:
+            # The server may have recovered from the crash of a session, which ends all others.
+            may_have_crashed = self._is_lost or self.problem is not None
             self._is_lost = False
             table.on_lost = self._on_lost
             table.on_notification = self._on_notification
             while True:
                 try:
                     await self._catch_up(table)
+                    if may_have_crashed and self.reader.access is StoreAccess.FULL:
+                        may_have_crashed = False
+                        await table.renew_mark()
                     return await self._serve(table)
                 except (AppendBlocked, TablesLocked) as busy:
                     # Keep the connection. If 100 processes reconnected whenever the database was

@@ -3,6 +3,7 @@
 import contextlib
 import logging
 from collections.abc import Callable
+from typing import NamedTuple
 
 from quorate._util import clock
 from quorate.store.api.errors import IncompatibleVersion, RequestFailed
@@ -33,8 +34,31 @@ log = logging.getLogger("quorate")
 Outcomes = list[list[Result] | RequestFailed]
 
 
+class _FormerCopy(NamedTuple):
+    """What is needed to tell whether the log still has the entries of a discarded copy.
+
+    Attributes:
+        store_id: The id of the copy. If that id is complete, nothing is lost.
+        epoch: The epoch of the copy.
+        restart_id: The id that the copy's latest resumption has given the store; 0 for none.
+        must_be_complete: Whether nothing but a complete id can show that no entry is lost.
+    """
+
+    store_id: int
+    epoch: int
+    restart_id: int
+    must_be_complete: bool
+
+    def is_lost_in(self, machine: StateMachine) -> bool:
+        if self.store_id in epochs.complete_ids(machine):
+            return False
+        # A copy of a stopped server continues the epoch of its original, so the head shows no loss.
+        # But such a copy lacks the resumption with which the original has continued.
+        return self.must_be_complete or self.restart_id not in (0, *epochs.restart_ids(machine))
+
+
 class LogReader:
-    """Reads the log, applies it, and declares an epoch change when one is due.
+    """Reads the log, applies it, and appends an epoch change or a resumption when one is due.
 
     Args:
         name: The name of the store, for messages.
@@ -51,8 +75,8 @@ class LogReader:
         losses: How often entries that this process had applied have disappeared from the log.
         on_entry: Called after each entry, with its bytes, its outcomes and the revision before it.
         on_batch: Called after the entries that were read together have been applied.
-        on_interruption: Called before the copy is replaced or enters another epoch. Watches and
-            sessions cannot simply continue across either.
+        on_interruption: Called before the copy is replaced, and before clients hear of another
+            epoch or id. Watches and sessions cannot simply continue across these.
     """
 
     def __init__(
@@ -74,7 +98,7 @@ class LogReader:
         self._name = name
         self._is_passive = is_passive
         self._lost_epoch = 0
-        self._unverified: tuple[int, int] | None = None  # the store id and epoch of a former copy
+        self._unverified: _FormerCopy | None = None
         self._is_ahead = False  # whether the copy has expired leases that the log has not
 
     @property
@@ -102,6 +126,7 @@ class LogReader:
     async def catch_up(self, table: LogTable, tail: Tail) -> None:
         """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
         is_loading = False
+        resumed_chain = None
         while True:
             head = self._check(tail, is_loading)
             if self._must_change_epoch(head):
@@ -115,10 +140,14 @@ class LogReader:
                 self._verify_former_copy(copy)
                 if not self._must_change_epoch(head):
                     return
-                if head.epoch > self._lost_epoch:
-                    await table.resume(epochs.resumption(head, copy.machine))
-                # This names the same epoch, so it has no effect if `resume` had one.
-                change = epochs.declaration(head, self._lost_epoch)
+                # A resumption makes the head intact, whichever process has appended it. So a head
+                # that is the same after the attempt has had more than a clean restart.
+                if head.is_intact or head.epoch <= self._lost_epoch or head.chain == resumed_chain:
+                    change = epochs.declaration(head, self._lost_epoch)
+                else:
+                    resumed_chain = head.chain
+                    resumption = epochs.resumption(head, copy.machine, self.clock.now_max_ms)
+                    await table.resume(resumption, head.chain)
             tail = await self.exchange(table, change)
 
     async def expire_leases(self, table: LogTable) -> None:
@@ -161,14 +190,21 @@ class LogReader:
             channels=channels,
         )
 
-    def discard_copy(self) -> None:
-        """Load the store from the database again before the next use."""
+    def discard_copy(self, *, must_be_complete: bool = False) -> None:
+        """Load the store from the database again before the next use. See `_FormerCopy`."""
         self.on_interruption()
+        if (copy := self.copy) is not None and self._unverified is None:
+            restart_id = [0, *epochs.restart_ids(copy.machine)][-1]
+            ids = copy.machine.store_id, copy.epoch, restart_id
+            self._unverified = _FormerCopy(*ids, must_be_complete)
         self.copy = None
         self._is_ahead = False
 
     def _must_change_epoch(self, head: Head) -> bool:
-        return self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch)
+        if self.access is not StoreAccess.FULL:
+            return False
+        has_stale_id = self.copy is not None and self.copy.has_stale_id
+        return has_stale_id or epochs.is_change_due(head, self._lost_epoch)
 
     def _expire_in_copy(self, machine: StateMachine, due_ms: int) -> None:
         """Show the store as the next entry would leave it, without appending one."""
@@ -198,19 +234,19 @@ class LogReader:
                 self.discard_copy()
                 raise self._incomplete()
             # The head tells nothing about the epochs before the previous one. But a process that
-            # was idle during two restarts has lost nothing, which the new copy will show.
+            # was idle since a clean restart has lost nothing, which the new copy will show.
             if self.copy.epoch < head.previous_epoch and not tail.rows:
-                self._unverified = self._unverified or (self.copy.machine.store_id, self.copy.epoch)
+                self.discard_copy(must_be_complete=True)
             else:
                 self._note_loss(self.copy.epoch)
-            self.discard_copy()
+                self.discard_copy()
+                self._unverified = None
         return head
 
     def _verify_former_copy(self, copy: StoreCopy) -> None:
-        if self._unverified is not None:
-            (store_id, epoch), self._unverified = self._unverified, None
-            if store_id not in epochs.complete_ids(copy.machine):
-                self._note_loss(epoch)
+        former, self._unverified = self._unverified, None
+        if former is not None and former.is_lost_in(copy.machine):
+            self._note_loss(former.epoch)
 
     def _note_loss(self, epoch: int) -> None:
         log.error(
@@ -239,8 +275,10 @@ class LogReader:
             self.on_interruption()
         try:
             for row in tail.rows:
-                revision = machine.keyspace.revision
+                revision, store_id = machine.keyspace.revision, machine.store_id
                 outcomes = copy.apply(row)
+                if machine.store_id != store_id:  # each link must know the ids that it serves
+                    self.on_interruption()
                 self.on_entry(row.entry, outcomes, revision)
         except CopyDamaged:
             self.discard_copy()

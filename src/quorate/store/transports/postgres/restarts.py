@@ -1,4 +1,4 @@
-"""The SQL that makes each start of the server an epoch change, and recognizes a clean restart.
+"""The SQL that notices each start of the server, and recognizes a clean restart.
 
 A base backup starts like a crashed server, and a copy of a stopped server's disk starts like the
 original. Both are on the original's timeline, and may lack the end of the log. So a head is intact
@@ -23,7 +23,16 @@ STATISTICS_TIMEOUT_MS = 2_500
 """Before version 15, the statistics come from a collector, for which a query may wait for 10 s.
 That would exceed `connection.SILENCE_S` at each attempt, and so keep the store from opening."""
 
+RUN = "(date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint"
+"""An expression that identifies the run of the server."""
+
 _UNNAMED = "'run unknown'"
+_KEPT_COLUMNS = {
+    "timeline": "text",
+    "previous_epoch": "bigint",
+    "epoch_slot": "bigint",
+    "grace_until_ms": "bigint",
+}
 
 
 class RestartSql:
@@ -44,6 +53,7 @@ class RestartSql:
 
     def __init__(self, schema: str, store: str) -> None:
         self._schema = schema
+        self._store = store
         self._head = head = f"{schema}.quorate_head"
         self._instance = instance = f"{schema}.quorate_instance()"
         # A row that another transaction has copied must not be updated, or it would look intact.
@@ -73,19 +83,23 @@ class RestartSql:
             f"AND pg_last_wal_replay_lsn() IS NULL AND timeline = {name}"
         )
 
-    def resumption(self, change: Append, instance: str) -> str:
-        """Return statements that append an epoch change without a grace period.
-
-        A grace period that an earlier failover has begun continues. Nothing is appended unless the
-        server still is the `instance` that `check` has selected.
-        """
-        conditions = f"'{change.new_epoch}', NULL, NULL, NULL, '{{}}'"
+    def resumption(self, append: Append, chain: int, instance: str) -> str:
+        """Return the statements of `LogTable.resume`, for the `instance` that `check` selected."""
+        # Only an epoch change can be appended to a head that is not intact. So the entry is sent as
+        # a change to the present epoch, and the columns which that overwrites are put back.
+        saved = ", ".join(f"set_config('quorate.{it}', {it}::text, true)" for it in _KEPT_COLUMNS)
+        restored = ", ".join(
+            f"{column} = current_setting('quorate.{column}')::{kind}"
+            for column, kind in _KEPT_COLUMNS.items()
+        )
+        now_max_ms = "NULL" if append.now_max_ms is None else f"'{append.now_max_ms}'"
+        # The lock comes first, so that of several processes only one finds the former instance.
         return (
-            f"SELECT set_config('quorate.grace_until_ms', grace_until_ms::text, true), "
-            f"{self._schema}.quorate_append(store, {FORMAT}, '{change.epoch}', "
-            f"decode('{change.entry.hex()}', 'hex'), {conditions}) FROM {self._head} "
-            f"WHERE {self._own} AND {self._instance} = '{instance}';"
-            f"UPDATE {self._head} SET timeline = {_UNNAMED}, "
-            "grace_until_ms = current_setting('quorate.grace_until_ms')::bigint "
+            f"SELECT {self._schema}.quorate_lock('{self._store}', 'append');"
+            f"SELECT {saved}, {self._schema}.quorate_append(store, {FORMAT}, epoch, "
+            f"decode('{append.entry.hex()}', 'hex'), epoch, NULL, NULL, {now_max_ms}, '{{}}') "
+            f"FROM {self._head} WHERE {self._own} AND chain = '{chain}' "
+            f"AND instance <> '{instance}' AND {self._instance} = '{instance}';"
+            f"UPDATE {self._head} SET {restored} "
             f"WHERE {self._own} AND txid = txid_current_if_assigned()"
         )

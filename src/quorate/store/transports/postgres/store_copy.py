@@ -42,12 +42,15 @@ class StoreCopy:
         machine: The state.
         chain: The hash of the log up to `machine.slot`.
         epoch: The epoch at `machine.slot`.
+        has_stale_id: Whether a resumption has failed to raise the tokens, as it does if the store
+            has no room for its session. An epoch change is then due, because that cannot fail.
     """
 
     def __init__(self, machine: StateMachine, chain: int, epoch: int, head: Head) -> None:
         self.machine = machine
         self.chain = chain
         self.epoch = epoch
+        self.has_stale_id = False
         self._grace_ms = head.grace_ms
         self._loaded_through = head.slot
         self._digests = OrderedDict({chain: machine.digest})
@@ -88,12 +91,15 @@ class StoreCopy:
         self._compare_digest(entry)
         machine = self.machine
         self._is_applying = True
+        former_id = machine.store_id
         machine.slot += 1
         if entry.action is Action.EPOCH_CHANGE:
             self.epoch = entry.epoch
             self._apply_epoch_change(row.now_ms)
         kind = EntryKind.WRITES if machine.slot % PURGE_SLOTS else EntryKind.PURGE_SESSIONS
         outcomes = machine.apply(Entry(0, 0, row.now_ms, entry.batches, kind, Stamp(machine.slot)))
+        if entry.epoch:
+            self.has_stale_id = machine.store_id == former_id
         self.chain = row.chain
         self._digests[row.chain] = machine.digest
         if len(self._digests) > DIGESTS_MAX:

@@ -52,8 +52,8 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
         now_ms: The store's time in the latest entry.
         appended_ms: The database's wall clock when that entry was appended.
         clock_ms: The database's wall clock now.
-        is_intact: False if the server has started, or the log has been moved, since its epoch
-            began. Only an epoch change can then be appended.
+        is_intact: False if the server has started, or the log has been moved, since the head was
+            written. Only an epoch change or a resumption can then be appended.
         epoch: The current epoch. The first begins when the store is created. Epochs increase.
         previous_epoch: The epoch before it; 0 if there was none.
         epoch_slot: The slot of the latest epoch change; 0 if there was none.
@@ -158,6 +158,7 @@ class LogTable(Protocol):
 
     An entry is first appended, which fixes its slot, and then flushed, which makes it as durable as
     the database's commits are. Only flushed entries can be read. A crash may lose the others.
+    Nothing is appended if the server has started since the previous exchange.
 
     Attributes:
         can_listen: Whether notifications can be expected now. Any call may change this.
@@ -190,8 +191,14 @@ class LogTable(Protocol):
     async def append(self, append: Append) -> int:
         """Append an entry without a flush. Returns its slot, or 0. Raises like `exchange`."""
 
-    async def resume(self, change: Append) -> None:
-        """Append an epoch change that begins no grace period, but only after a clean restart."""
+    async def resume(self, resumption: Append, chain: int) -> None:
+        """Append a resumption if the head has this `chain`, and has only had clean restarts.
+
+        The head is intact afterwards, and its epoch and its grace period are unchanged.
+        """
+
+    async def renew_mark(self) -> None:
+        """Make sure that the next clean restart is recognized, after the crash of one session."""
 
     async def notify(self, channels: Collection[str], slot: int) -> None:
         """Notify channels of a slot, if the server is able to."""

@@ -1,5 +1,6 @@
 """`campaigns.postgres.life`: a short form for the gate, each event, and a control per remedy."""
 
+import asyncio
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator
@@ -14,10 +15,11 @@ from campaigns.postgres.life import Life, live
 from quorate.sql import DatabaseUnsuitable, urls
 from quorate.sql.outbox import schema
 from quorate.sql.two_phase import dialects
-from quorate.store.transports.postgres import epochs, follower, sql_table
+from quorate.sql.two_phase.decision_log import DecisionLog
+from quorate.store.transports.postgres import follower, link, sql_table
 from quorate.store.transports.postgres.sql_table import SqlTable
 from quorate.store.transports.postgres.store_copy import StoreCopy
-from support.system.patches import Patch, nothing, patched, replaced_by, returns
+from support.system.patches import Patch, nothing, patched, replaced_by
 from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
@@ -39,16 +41,26 @@ NO_MARK: Patch = SqlTable, "__init__", without_marks
 CONTROLS: dict[str, tuple[Patch, str, str]] = {
     "a base backup changes the epoch": (NO_MARK, "base_backup", "tokens"),
     "a disk snapshot changes the epoch": (NO_MARK, "disk_snapshot", "tokens"),
-    "a clean start changes the epoch": (NO_MARK, "copy_of_stopped_server", "tokens"),
+    "a clean start raises the tokens": (NO_MARK, "copy_of_stopped_server", "tokens"),
     "an epoch has a new id": (
         (StoreCopy, "_apply_epoch_change", nothing),
         "lossy_promotion",
         "tokens",
     ),
     "a clean restart loses no decision": (
-        (epochs, "complete_ids", returns([])),
+        (DecisionLog, "_is_foreign", replaced_by(lambda _, id, present: id.store_id != present)),
         "clean_restart",
         "recovery",
+    ),
+    "a clean restart is no failover": (
+        (SqlTable, "restarted_instance", replaced_by(lambda _: asyncio.sleep(0))),
+        "clean_restart",
+        "unharmed",
+    ),
+    "a complete id is served": (
+        (link.DatabaseConnector, "present_id", replaced_by(lambda _, store_id: store_id)),
+        "clean_restart",
+        "unharmed",
     ),
     "a reader leaves a read-only server": (
         (sql_table, "_READ_IF_WRITABLE", replaced_by("encode({}, 'hex')")),

@@ -2,22 +2,25 @@
 
 import asyncio
 import contextlib
+import operator
 import shutil
 import signal
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from quorate import AsyncClient, Client, Unavailable, command
+from campaigns.postgres.bystander import Visits, unharmed
+from quorate import AsyncClient, Client, Unavailable
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.sql import Aborted, Outcome
 from quorate.sql.two_phase.commit import Commit
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.store.transports.postgres import connection, restarts, snapshots
+from quorate.store.transports.postgres.sql_table import SqlTable, open_table
+from quorate.store.transports.postgres.table import Append
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.prerequisites import program
 from support.recipes.object_faults import store_snapshot
@@ -40,11 +43,6 @@ def server(stack: contextlib.ExitStack) -> Postgres:
     return stack.enter_context(Postgres())
 
 
-def restart_cleanly(server: Postgres) -> None:
-    server.stop(signal.SIGINT)
-    server.start()
-
-
 def url_of(database: Database, grace_s: float = HANG_S) -> str:
     return f"{role_url(database)}?failover_grace={grace_s}"
 
@@ -61,6 +59,14 @@ def is_in_grace(url: str) -> bool:
             return not client.lock("free").acquire(timeout=1)
         except Unavailable:  # at once, because the period outlasts both timeouts
             return True
+
+
+def on_table(url: str, check: Callable[[SqlTable], Awaitable[None]]) -> None:
+    async def connect_and_check() -> None:
+        with contextlib.closing(await open_table(PostgresUrl.parse(url), False)) as table:
+            await check(table)
+
+    asyncio.run(connect_and_check())
 
 
 def findings(url: str) -> set[FindingCode]:
@@ -104,7 +110,7 @@ def test_only_a_crash_begins_a_grace_period_and_no_restart_ends_one(server: Post
     database.sql("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC")
     take_token(url_of(blind))
     for _ in range(2):
-        restart_cleanly(server)
+        server.restart_cleanly()
         assert not is_failover_reported(url)
         assert token < (token := take_token(url))
         assert not is_failover_reported(url)
@@ -117,8 +123,67 @@ def test_only_a_crash_begins_a_grace_period_and_no_restart_ends_one(server: Post
     with Client(url, timeout=HANG_S) as client:
         assert client.get("acknowledged")
     assert is_in_grace(url)
-    restart_cleanly(server)
+    server.restart_cleanly()
     assert is_in_grace(url)
+
+
+def test_a_program_notices_nothing_of_two_clean_restarts(server: Postgres) -> None:
+    url = url_of(server.create_role_database())
+    with unharmed(url):
+        for _ in range(2):
+            server.restart_cleanly()
+            take_token(url)
+
+
+def test_a_clean_restart_is_recognized_after_the_crash_of_a_session(server: Postgres) -> None:
+    """That crash resets the statistics, so a process renews the mark when it reconnects."""
+    url = url_of(server.create_role_database())
+    with Client(url, timeout=HANG_S) as client:
+        client.put("x", "")
+        server.crash_in_place()
+        client.put("x", "")
+        server.restart_cleanly()
+    assert not is_in_grace(url)
+
+
+def test_a_connection_appends_only_in_the_run_of_the_server_that_it_has_read(
+    postgres_server: Postgres,
+) -> None:
+    """Behind a pooler, it could otherwise write to a copy that lacks what the process has seen."""
+    url = role_url(postgres_server.create_role_database())
+    take_token(url)
+
+    async def check(table: SqlTable) -> None:
+        head = (await table.exchange(None)).head
+        append = Append(b"entry", head.epoch)
+        table._run -= 1  # as if the server had started since
+        assert not await table.append(append)
+        assert not (await table.exchange(None, append)).appended
+        assert await table.append(append)
+
+    on_table(url, check)
+
+
+def test_only_one_of_two_processes_appends_a_resumption(server: Postgres) -> None:
+    """Both have seen the same head. A third has seen an older one, and so lists the wrong ids."""
+    url = url_of(server.create_role_database())
+    take_token(url)
+    server.restart_cleanly()
+
+    async def check(table: SqlTable) -> None:
+        before = (await table.exchange(None)).head
+        instance = await table.restarted_instance()
+        resumption = Append(b"entry", before.epoch, before.epoch)
+        heads = []
+        for chain in before.chain + 1, before.chain, before.chain:
+            await table.query(table._restarts.resumption(resumption, chain, instance))
+            heads.append((await table.exchange(None)).head)
+        assert [head.is_intact for head in heads] == [False, True, True]
+        assert heads[1].slot == heads[2].slot
+        kept = operator.attrgetter("epoch", "previous_epoch", "epoch_slot", "grace_until_ms")
+        assert kept(heads[2]) == kept(before)
+
+    on_table(url, check)
 
 
 def test_a_standby_that_is_started_without_a_promotion_has_a_grace_period(server: Postgres) -> None:
@@ -145,7 +210,7 @@ def test_a_snapshot_renews_the_mark_after_the_statistics_were_reset(
     monkeypatch.setattr(snapshots, "SNAPSHOT_SLOTS", 4)
     with Client(url, timeout=HANG_S) as client:
         wait_until(lambda: client.put("x", "") and database.sql(mark) != before)
-    restart_cleanly(server)
+    server.restart_cleanly()
     assert not is_in_grace(url)
 
 
@@ -162,7 +227,7 @@ def test_a_store_opens_although_the_statistics_do_not_respond(
         f"ALTER DATABASE {database.name} SET search_path = public, pg_catalog",
     )
     monkeypatch.setattr(restarts, "STATISTICS_TIMEOUT_MS", 50)
-    restart_cleanly(server)
+    server.restart_cleanly()
     assert is_in_grace(url)
     with Client(url, timeout=HANG_S) as client:
         client.put("opens", "")
@@ -193,7 +258,7 @@ def test_a_head_of_an_earlier_release_is_marked_for_the_programs_of_all_releases
         take_token(url_of(database))
         database.sql(f"{unmark} txid_current()")
     assert not is_in_grace(url_of(used))
-    restart_cleanly(server)
+    server.restart_cleanly()
     assert [database.sql(is_intact) for database in databases] == [[(False,)], [(True,)]]
     assert is_in_grace(url_of(unused))
 
@@ -233,14 +298,38 @@ def test_recovery_and_garbage_collection_continue_across_clean_restarts(
 ) -> None:
     id = accounts.leave_behind("_wait_for_vote")
     for _ in range(2):
-        restart_cleanly(server)
-        accounts.client.get("changes the epoch")
+        server.restart_cleanly()
+        accounts.client.get("changes the id")
     with accounts.coordinator(recover=True, recovery_delay=0.1) as survivor:
         wait_until(lambda: not accounts.prepared())
         assert survivor.outcome(id) is Outcome.ABORTED
     services = accounts.coordinator()._services()
     GarbageCollector(services.decisions, services.databases, retention_s=0).collect()
     assert not accounts.client.range(prefix="quorate/decisions/")
+
+
+def test_a_transaction_is_decided_only_under_the_id_with_which_it_began(
+    accounts: Accounts, stack: contextlib.ExitStack
+) -> None:
+    """A copy of the stopped server would lack a later decision, and yet roll the transaction back.
+
+    The store has a server of its own here. A transaction that begins after a restart commits.
+    """
+    store = stack.enter_context(Postgres())
+    client = stack.enter_context(Client(url_of(store.create_role_database()), timeout=HANG_S))
+    coordinator = accounts.coordinator(client)
+    with (
+        after("_prepare", store.restart_cleanly),
+        pytest.raises(Aborted),
+        coordinator.transaction() as tx,
+    ):
+        accounts.move(tx)
+    for _ in range(2):
+        with coordinator.transaction() as tx:
+            accounts.move(tx)
+        store.restart_cleanly()
+        client.get("learns of the restart")
+    assert (accounts.prepared(), accounts.moved()) == ([], (2, 2))
 
 
 def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
@@ -264,15 +353,6 @@ def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
     assert (accounts.prepared(), accounts.moved()) == ([], (0, 0))
 
 
-@dataclass
-class Visits:
-    count: int = 0
-
-    @command
-    def add(self) -> None:
-        self.count += 1
-
-
 def test_an_object_from_a_local_directory_reports_no_loss_after_a_clean_restart(
     server: Postgres, tmp_path: Path
 ) -> None:
@@ -292,5 +372,5 @@ def test_an_object_from_a_local_directory_reports_no_loss_after_a_clean_restart(
 
     asyncio.run(visit(1, tmp_path))
     asyncio.run(visit(2, None))
-    restart_cleanly(server)
+    server.restart_cleanly()
     asyncio.run(visit(3, tmp_path))

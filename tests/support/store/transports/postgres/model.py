@@ -62,6 +62,12 @@ class Tables:
         other.parts = copy.copy(self.parts)
         return other
 
+    def cold_copy(self) -> Tables:
+        """A copy of the files of the stopped server. It starts like its original."""
+        other = self.backup()
+        other.is_restarted = self.is_restarted or (self.head is not None and self.head.is_intact)
+        return other
+
     def recover(self) -> None:
         """After a crash, lose any number of the latest entries that were not flushed."""
         del self.unflushed[random.randint(0, len(self.unflushed)) :]
@@ -71,9 +77,14 @@ class Tables:
         if self.head is not None and self.head.is_intact:
             self.head, self.is_restarted = replace(self.head, is_intact=False), True
 
-    def resume(self, change: Append) -> None:
-        if (before := self.head) is not None and self.is_restarted and self.append(change):
-            self.head = replace(self.head, grace_until_ms=before.grace_until_ms)
+    def resume(self, resumption: Append, chain: int) -> None:
+        before = self.head
+        if before and before.chain == chain and self.is_restarted and self.append(resumption):
+            kept = "previous_epoch", "epoch_slot", "grace_until_ms"
+            self.head = replace(self.head, **{it: getattr(before, it) for it in kept})
+
+    def renew_mark(self) -> None:
+        pass
 
     def clock_ms(self) -> int:
         return int(1000 * time.time())
