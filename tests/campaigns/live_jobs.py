@@ -162,7 +162,7 @@ def main(seconds: float, seed: int) -> None:
             store, outage = str(folder / "store"), None
             if kind == "PostgreSQL":
                 server = stack.enter_context(Postgres())
-                store, outage = server.create_database().url(), server.crash_in_place
+                store, outage = server.create_database().url(), server.outages()
             elif kind == "cluster":
                 cluster = stack.enter_context(quorate.LocalCluster(store, port=0))
                 store, outage = cluster.connection_string, partial(restart_leader, cluster)

@@ -60,7 +60,7 @@ def _started(name: str, directory: Path) -> Iterator[Store]:
     elif name == "postgres":
         with Postgres(max_connections=200) as server:
             url = role_url(server.create_role_database(), server.port)
-            yield Store(url, server.crash_in_place, lambda: _paused(server))
+            yield Store(url, server.outages(), lambda: _paused(server))
     elif name == "etcd":
         with Etcd(3) as etcd:
             yield Store(etcd.url, lambda: etcd.leader().restart(), lambda: _paused(etcd.leader()))

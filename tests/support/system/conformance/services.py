@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from campaigns.counting import server_of
-from quorate import LocalCluster
+from quorate import Client, LocalCluster
 from support.servers.etcd import Etcd
 from support.servers.etcd_proxies import GrpcProxy, Nginx
 from support.servers.footprint import bounded_footprint
@@ -44,7 +44,7 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
             # The grace period also limits how long a holder relies on one renewal. With the
             # default, a lock whose ttl is HANG_S may be lost in an outage of only 11.3 s.
             url += f"?failover_grace={HANG_S}"
-            yield Backend(url, differences, lambda: server.pid, partial(_interrupt, server))
+            yield Backend(url, differences, lambda: server.pid, partial(_interrupt, server, url))
     elif name == "etcd":
         with Etcd(3) as etcd:
             yield Backend(etcd.url, differences, lambda: etcd.leader().pid)
@@ -58,9 +58,13 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
             yield Backend(where, differences, lambda: cluster.processes[cluster.leader()].pid)
 
 
-def _interrupt(server: Postgres, fault: ProcessFault) -> None:
+def _interrupt(server: Postgres, url: str, fault: ProcessFault) -> None:
     if fault is ProcessFault.KILL:
-        server.crash_in_place()  # a new start is a failover; see `campaigns.postgres.life`
+        # A start after a kill is a failover; see `campaigns.postgres.life`. These two are not.
+        server.restart_cleanly()
+        with Client(url, timeout=HANG_S) as client:
+            client.info()  # the crash would hide that the restart was clean
+        server.crash_in_place()
     else:
         server.pause()
         time.sleep(PAUSES_S[fault])
