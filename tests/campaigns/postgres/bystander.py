@@ -43,6 +43,7 @@ def unharmed(url: str) -> Iterator[None]:
         passed_s = 0.9 * (time.monotonic() - began_s)  # the database has a clock of its own
         try:
             facts = {"a ttl runs on": lease.time_to_live() < left_s - passed_s}
+            facts["others see the token"] = client.lock("held").state().token == lock.token
             client.put("named", "", store_id=store_id)
             with lock.fenced():
                 client.put("watched", "")

@@ -5,10 +5,10 @@ from typing import Self
 
 import msgspec
 
+from quorate.recipes.locks.holder_tokens import granting_id, token_of
 from quorate.recipes.locks.lock_queue import Holder, LockSpec, holder_in
 from quorate.store.api.items import Item
 from quorate.store.api.lock_values import published_value
-from quorate.store.api.store_ids import fencing_token
 from quorate.store.api.values import Duration, optional_seconds, prefix_end
 from quorate.store.transports.watch import WatchSpec
 
@@ -47,10 +47,13 @@ class AsyncLockChanges(AsyncIterator[LockState]):
         self._stream = spec.core.change_stream(WatchSpec(spec.prefix, prefix_end(spec.prefix)))
         self._queue: dict[bytes, Item] = {}
         self._state: LockState | None = None
+        self._core = spec.core
+        self._store_id = 0  # under which the lock was granted
 
     async def __anext__(self) -> LockState:
         while True:
             change = await anext(self._stream)
+            former = _first_of(self._queue.values())
             if change.is_snapshot:
                 self._queue.clear()
             for event in change.events:
@@ -59,7 +62,14 @@ class AsyncLockChanges(AsyncIterator[LockState]):
                 else:
                     self._queue[event.key] = event.item
 
-            state = _state_of(self._queue.values(), change.store_id)
+            first = _first_of(self._queue.values())
+            if first is not None:
+                is_handed_over = not change.is_snapshot and (not former or former.key != first.key)
+                if is_handed_over:  # the new holder may not have recorded its token yet
+                    self._store_id = change.store_id
+                elif change.is_snapshot:
+                    self._store_id = granting_id(self._core, first, change.store_id)
+            state = LockState() if first is None else _state_of(first, self._store_id)
             if state != self._state:
                 self._state = state
                 return state
@@ -79,12 +89,15 @@ async def read_state(spec: LockSpec, timeout: Duration | None) -> LockState:
     """Read the current state of a lock."""
     spec.require_one_holder("state")
     head = await spec.core.read_queue(spec.prefix, 1, None, optional_seconds(timeout))
-    return _state_of(head.items, head.store_id)
-
-
-def _state_of(queue: Iterable[Item], store_id: int) -> LockState:
-    first = min(queue, key=lambda item: item.create_revision, default=None)
-    if first is None:
+    if (first := _first_of(head.items)) is None:
         return LockState()
-    token = fencing_token(store_id, first.create_revision)
+    return _state_of(first, granting_id(spec.core, first, head.store_id))
+
+
+def _first_of(queue: Iterable[Item]) -> Item | None:
+    return min(queue, key=lambda item: item.create_revision, default=None)
+
+
+def _state_of(first: Item, store_id: int) -> LockState:
+    token = token_of(first, store_id)
     return LockState(holder_in(first.value), token, published_value(first.value))

@@ -52,6 +52,7 @@ class StoreTarget(ABC):
             may lose its lease and grant the lock again after this time. Known once connected.
         complete_ids: The former ids of the store under which it has certainly lost no write. Known
             once connected.
+        restart_ids: The ids that clean restarts have given the store. Known once connected.
         job_records_max: How many records of its runs each job keeps.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
         has_replicas: Whether `replicas` works. If not, the dashboard shows the status table.
@@ -65,6 +66,7 @@ class StoreTarget(ABC):
     meters_keys = True
     renewal_validity_s = math.inf
     complete_ids: frozenset[int] = frozenset()
+    restart_ids: frozenset[int] = frozenset()
     job_records_max = 100
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
     has_replicas = False

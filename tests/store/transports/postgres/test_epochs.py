@@ -274,3 +274,31 @@ async def test_many_processes_find_one_clean_restart_and_no_failover(world: Worl
         restart_cleanly(world, server)
         await asyncio.gather(*(program.put("x") for program in programs))
         assert (server.tables.head.epoch, server.tables.head.grace_until_ms) == (epoch, 0)
+
+
+@simulate(seeds=1)
+async def test_others_see_the_token_that_a_holder_has_across_clean_restarts(world: World) -> None:
+    """The second holder queues before the first restart, and gets the lock before the second."""
+    with database(world) as server:
+        first, second, observer = await started(world, "first", "second", "observer")
+        followed: list[int] = []
+
+        async def follow() -> None:
+            async for state in observer.client.lock("it").changes():
+                followed.append(state.token)  # noqa: PERF401 (the loop never ends)
+
+        async def check(token: int) -> None:
+            restart_cleanly(world, server)
+            assert (await observer(observer.client.lock("it").state)).token == token
+            assert (await observer(observer.client.locks))[0].token == token
+
+        lock, first_token = await first.acquire(GRACE_S)
+        waiting, following = second.acquire(GRACE_S), observer(follow)
+        await asyncio.sleep(0.5)
+        await check(first_token)
+        await first(lock.release)
+        _, second_token = await waiting
+        await asyncio.sleep(0.5)
+        await check(second_token)
+        following.cancel()
+        assert followed == [first_token, second_token]

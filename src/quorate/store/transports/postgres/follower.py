@@ -80,6 +80,7 @@ class LinkTerms(NamedTuple):
         grace_s: The store's grace period.
         store_id: The store's present id.
         complete_ids: See `epochs.complete_ids`.
+        restart_ids: See `epochs.restart_ids`.
     """
 
     epoch: int
@@ -87,6 +88,7 @@ class LinkTerms(NamedTuple):
     grace_s: float
     store_id: int
     complete_ids: frozenset[int]
+    restart_ids: frozenset[int] = frozenset()
 
     def continues(self, former: LinkTerms) -> bool:
         """Return whether the log has all that was appended under earlier terms."""
@@ -423,8 +425,15 @@ class LogFollower:
         return self._service
 
     def _present_terms(self, copy: StoreCopy, head: Head) -> LinkTerms:
-        ids = copy.machine.store_id, frozenset(epochs.complete_ids(copy.machine))
-        return LinkTerms(copy.epoch, self.reader.losses, head.grace_ms / 1000, *ids)
+        machine = copy.machine
+        return LinkTerms(
+            copy.epoch,
+            self.reader.losses,
+            head.grace_ms / 1000,
+            machine.store_id,
+            frozenset(epochs.complete_ids(machine)),
+            frozenset(epochs.restart_ids(machine)),
+        )
 
     def _report_epoch(self, terms: LinkTerms, head: Head) -> None:
         former = self._terms

@@ -75,7 +75,7 @@ class PostgresDatabase(StoreTarget):
 
     def _note_terms(self, terms: LinkTerms) -> None:
         self.renewal_validity_s = terms.grace_s
-        self.complete_ids = terms.complete_ids
+        self.complete_ids, self.restart_ids = terms.complete_ids, terms.restart_ids
 
     async def clocks(self, timeout_s: float) -> list[float]:
         from quorate.store.transports.postgres import sharing

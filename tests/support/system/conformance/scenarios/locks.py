@@ -46,7 +46,10 @@ async def a_holder_and_its_waiters_keep_their_places(stage: Stage) -> None:
         assert (holder.token, holder.holds, holder.holder.pid) == (lock.token, True, os.getpid())
         assert not any(waiter.holds for waiter in waiters)
         await stage.outage()
-        assert await stage.queue() == [holder, *waiters]
+        # A restart of PostgreSQL raises the tokens that have not been issued yet.
+        places = [waiter.holder for waiter in waiters]
+        first, *waiters = await stage.queue()
+        assert (first, [waiter.holder for waiter in waiters]) == (holder, places)
         assert not turns
     assert turns == list(enumerate(waiter.token for waiter in waiters))
 
