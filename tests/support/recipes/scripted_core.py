@@ -51,7 +51,11 @@ class ScriptedCore:
 
     def __init__(self) -> None:
         self.target = SimpleNamespace(
-            renewal_validity_s=math.inf, has_queue_watches=False, has_slow_renewals=False
+            renewal_validity_s=math.inf,
+            has_queue_watches=False,
+            has_slow_renewals=False,
+            complete_ids=frozenset(),
+            restart_ids=frozenset(),
         )
         self.health = HealthRegistry()
         self.grant_s = 0.0

@@ -29,7 +29,8 @@ async def a_watch_shows_a_snapshot_and_then_whole_revisions(stage: Stage) -> Non
         )
     again = stage.rival.watch(prefix, since=created, store_id=change.store_id, previous=True)
     async with contextlib.aclosing(again):
-        assert await anext(again) == change
+        repeated = await anext(again)  # its store id differs after a restart of PostgreSQL
+        assert (repeated.revision, repeated.events) == (change.revision, change.events)
 
 
 async def a_watch_neither_omits_nor_repeats_a_change(stage: Stage) -> None:
