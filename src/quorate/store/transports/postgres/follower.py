@@ -643,7 +643,7 @@ class LogFollower:
     def _on_entry(self, entry: bytes, outcomes: Outcomes, revision_before: int) -> None:
         if (queued := self._own.pop(entry, None)) is None:
             return
-        self._notify_watchers()  # the changes precede the response; on a replica, they follow it
+        self._notify_watchers()  # the changes precede the response, as on a replica
         copy, head = self.reader.copy, self.reader.head
         assert copy is not None
         assert head is not None
