@@ -146,6 +146,32 @@ async def test_an_error_after_a_takeover_gets_a_record_of_its_own(
     assert (late.id, late.count, late.reason) == (done.id, 0, "OSError: too late")
 
 
+@simulate(seeds=1)
+async def test_a_shutdown_waits_for_the_report_of_a_call_that_was_left_behind(world: World) -> None:
+    """The call raises 8 s after its lock was broken. Its callback takes 1 s, during which the
+    worker is told to stop."""
+    reported = []
+
+    async def fails_late(run: JobRun) -> None:
+        if run.attempt == 1:
+            with contextlib.suppress(asyncio.CancelledError):
+                await forever(run)
+            await asyncio.sleep(8)
+            raise OSError("too late")
+
+    async def on_failure(run: JobRun, error: BaseException) -> None:
+        office.stop("w1")
+        await asyncio.sleep(1)
+        reported.append(str(error))
+
+    office = Office(world, fails_late)
+    office.hire("w1", period_s=30, on_failure=on_failure)
+    await eventually(lambda: office.started)
+    await office.operator.break_lock("report")
+    await asyncio.sleep(14)
+    assert reported == ["too late"]
+
+
 @pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: World) -> None:
