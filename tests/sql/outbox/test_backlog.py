@@ -27,7 +27,7 @@ def test_deliveries_bring_only_the_next_count_forward() -> None:
 
 def test_a_dead_message_shows_without_a_count() -> None:
     counter = BacklogCounter()
-    counter.note_dead()  # a relay recovers the claims of its predecessor before it counts
+    counter.note_dead()  # a relay recovers the reservations of its predecessor before it counts
     assert counts_at(0, counter)
     counter.note_dead()
     assert (counts_at(1, counter), counter.status.dead) == (False, 1)

@@ -13,7 +13,7 @@ from quorate.sql.connection import SqlConnection, adapt
 from quorate.sql.drivers import Dialect
 from quorate.sql.outbox import table
 from quorate.sql.outbox.schema import KEY_INDEX, MESSAGES, has_key_index, now_ms
-from quorate.sql.outbox.table import NEVER, Claim, MessageTable
+from quorate.sql.outbox.table import NEVER, MessageTable, Reservation
 from support.servers.marks import database_cases
 from support.servers.server import Database
 from support.sql.outbox.shop import OUTBOX, add_failed_messages
@@ -59,7 +59,13 @@ def test_no_message_overtakes_one_of_its_key(
     """Each key has two messages, and the first is in the state after which the key is named. The
     short list of blocked keys is empty, so that the index alone must find them."""
     monkeypatch.setattr(table, "LISTED_KEYS_MAX", 0)
-    states = {"claimed": Claim.SHARED, "waiting": LATER, "dead": NEVER, "late": 2, "early": 1}
+    states = {
+        "reserved": Reservation.SHARED,
+        "waiting": LATER,
+        "dead": NEVER,
+        "late": 2,
+        "early": 1,
+    }
     with outbox_in(kind, request, has_index=has_index) as connection:
         sql = adapt(connection)
         for key, state in {**states, "free": 0}.items():
@@ -69,7 +75,7 @@ def test_no_message_overtakes_one_of_its_key(
             if state > 0:
                 sql.run(messages.postpone(first, "failed", state))
             elif state:
-                sql.run(messages.claim([first], Claim.SHARED))
+                sql.run(messages.reserve([first], Reservation.SHARED))
         waiting = OUTBOX.send(connection, "waiting without a key")
         sql.run(sql.execute(f"UPDATE {MESSAGES} SET due = ? WHERE id = ?", LATER, waiting))
         OUTBOX.send(connection, "without a key")
@@ -86,21 +92,22 @@ def test_no_message_overtakes_one_of_its_key(
 def test_a_retry_waits_for_another_message_that_blocks_its_key(
     kind: str, request: pytest.FixtureRequest
 ) -> None:
-    """Each key has a retry that is due. Two keys also have a message that is claimed or dead."""
+    """Each key has a retry that is due. Two keys also have a message that is reserved or dead."""
     with outbox_in(kind, request) as connection:
         sql = adapt(connection)
         messages = MessageTable(sql, OUTBOX.name)
-        sql.run(messages.claim([OUTBOX.send(connection, "", key="claimed")], Claim.SHARED))
+        sql.run(messages.reserve([OUTBOX.send(connection, "", key="reserved")], Reservation.SHARED))
         sql.run(messages.postpone(OUTBOX.send(connection, "", key="dead"), "failed", NEVER))
-        for key in "claimed", "dead", "free":
+        for key in "reserved", "dead", "free":
             sql.run(messages.postpone(OUTBOX.send(connection, key, key=key), "failed", 1))
         assert due(sql, 100) == ["free"]
 
 
 @pytest.mark.external
 def test_mariadb_does_the_least_work_for_a_retry(request: pytest.FixtureRequest) -> None:
-    """100 retries are found and claimed. A row of a temporary table means that MariaDB has cached
-    a subquery. Each index on `due` costs a claim one more write, and the search needs only one."""
+    """100 retries are found and reserved. A row of a temporary table means that MariaDB has cached
+    a subquery. Each index on `due` costs a reservation one more write, and the search needs only
+    one."""
     with outbox_in("mariadb", request) as connection:
         add_failed_messages(connection, 300, 1)
         sql = adapt(connection)
@@ -108,9 +115,9 @@ def test_mariadb_does_the_least_work_for_a_retry(request: pytest.FixtureRequest)
         due(sql, 1)
         before = counter(sql, "Handler_tmp_write")
         rows = sql.run(messages.due_entries(100))
-        sql.run(messages.claim_rows(rows, Claim.SHARED))
+        sql.run(messages.reserve_rows(rows, Reservation.SHARED))
         assert counter(sql, "Handler_tmp_write") - before < 20  # the SHOW statements write a few
-        assert len(sql.run(messages.claimed())) == 100
+        assert len(sql.run(messages.reserved())) == 100
         assert len(sql.run(sql.fetch(f"SHOW INDEX FROM {MESSAGES} WHERE Column_name = 'due'"))) == 1
 
 

@@ -28,7 +28,7 @@ from quorate.sql import (
 )
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.outbox.outbox import relayed_aliases
-from quorate.sql.outbox.table import NEVER, Claim, MessageTable
+from quorate.sql.outbox.table import NEVER, MessageTable, Reservation
 from support.servers.drivers import DRIVERS
 from support.servers.marks import MARKS, database_cases, driver_cases
 from support.servers.server import Database
@@ -334,11 +334,11 @@ def test_an_effect_without_a_committed_message_is_detected() -> None:
     assert broken_promises([], ["rolled back"]) == {Promise.NOTHING_INVENTED}
 
 
-def test_a_claimed_message_holds_back_only_its_own_key() -> None:
+def test_a_reserved_message_holds_back_only_its_own_key() -> None:
     with closing(sqlite3.connect(":memory:")) as connection:
         create_outbox(connection)
         connection.execute("BEGIN")
         first, _, other = (OUTBOX.send(connection, {}, key=key) for key in "aab")
         sql = adapt(connection)
-        sql.run(MessageTable(sql, OUTBOX.name).claim([first], Claim.SHARED))
+        sql.run(MessageTable(sql, OUTBOX.name).reserve([first], Reservation.SHARED))
         assert due_ids(connection) == [other]

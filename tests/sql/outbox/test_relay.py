@@ -194,7 +194,7 @@ def test_keys_are_delivered_concurrently_and_each_in_order() -> None:
 
 
 @pytest.mark.slow
-def test_a_relay_that_stops_gracefully_leaves_no_claim_and_no_duplicate() -> None:
+def test_a_relay_that_stops_gracefully_leaves_no_reservation_and_no_duplicate() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         delivered = []
 

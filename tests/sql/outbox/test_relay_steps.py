@@ -23,7 +23,7 @@ from quorate.sql.outbox import relay as relay_module
 from quorate.sql.outbox.isolation import CRASHES_MAX
 from quorate.sql.outbox.relay import CRASHED, RECONNECT_S, STOP_CHECK_S, Relay, RelaySpec
 from quorate.sql.outbox.relay_connection import RelayConnection
-from quorate.sql.outbox.table import NEVER, Claim
+from quorate.sql.outbox.table import NEVER, Reservation
 from quorate.sql.outbox.worker_pool import BATCH_MAX
 from quorate.sql.status import OutboxStatus, StatusPublisher
 from quorate.store.health.registry import STALL_S, HealthRegistry
@@ -134,7 +134,7 @@ async def test_the_result_of_each_delivery_is_recorded(site: Site) -> None:
     site.update(ids[3], "failures = 1")
     site.start(concurrency=4)
     await asyncio.sleep(0.01)
-    assert site.rows() == [Claim.SHARED] * 3
+    assert site.rows() == [Reservation.SHARED] * 3
     await asyncio.sleep(1)
     assert sorted(site.calls) == sorted([ids[0], ids[1], ids[3]])
     [retried, released, dead] = site.rows("due, failures")
@@ -143,12 +143,14 @@ async def test_the_result_of_each_delivery_is_recorded(site: Site) -> None:
 
 
 @in_virtual_time
-async def test_a_former_relay_does_not_release_the_claims_of_its_successor(site: Site) -> None:
+async def test_a_former_relay_does_not_release_the_reservations_of_its_successor(
+    site: Site,
+) -> None:
     site.take_over()
-    site.update(site.send(), f"due = {Claim.SHARED}")
+    site.update(site.send(), f"due = {Reservation.SHARED}")
     with pytest.raises(Fenced):
         await asyncio.wait_for(site.start(), 1)
-    assert site.rows("due, crashes") == [(Claim.SHARED, 0)]
+    assert site.rows("due, crashes") == [(Reservation.SHARED, 0)]
 
 
 @in_virtual_time
@@ -162,7 +164,7 @@ async def test_a_relay_that_is_fenced_records_nothing_and_leaves_no_task(site: S
     with pytest.raises(Fenced):
         await asyncio.wait_for(relay, 2)
     await asyncio.sleep(0.01)
-    assert (site.rows(), asyncio.all_tasks()) == ([Claim.SHARED] * 2, before)
+    assert (site.rows(), asyncio.all_tasks()) == ([Reservation.SHARED] * 2, before)
 
 
 @in_virtual_time
@@ -183,16 +185,18 @@ async def test_an_outbox_is_relayed_by_only_one_namespace(site: Site) -> None:
 
 
 @in_virtual_time
-async def test_a_claim_that_was_alone_is_a_failure_and_any_other_a_suspicion(site: Site) -> None:
-    site.update(site.send(), f"due = {Claim.ALONE}, crashes = 1")
-    site.update(site.send(FOREVER_S), f"due = {Claim.SHARED}")
+async def test_a_reservation_that_was_alone_is_a_failure_and_any_other_a_suspicion(
+    site: Site,
+) -> None:
+    site.update(site.send(), f"due = {Reservation.ALONE}, crashes = 1")
+    site.update(site.send(FOREVER_S), f"due = {Reservation.SHARED}")
     site.send(FOREVER_S)
     site.start(concurrency=2)
     await asyncio.sleep(0.5)
     assert site.rows("error, crashes") == [(CRASHED, 2), (None, 1), (None, 0)]
-    assert site.rows()[1:] == [Claim.ALONE, 0]
+    assert site.rows()[1:] == [Reservation.ALONE, 0]
     await asyncio.sleep(1)  # after the ttl, the suspect is no longer alone, and must not be blamed
-    assert site.rows()[1:] == [Claim.SHARED] * 2
+    assert site.rows()[1:] == [Reservation.SHARED] * 2
 
 
 @in_virtual_time
@@ -200,7 +204,7 @@ async def test_a_message_that_keeps_killing_relays_is_dead_before_its_last_attem
     site: Site,
 ) -> None:
     for crashes in CRASHES_MAX - 2, CRASHES_MAX - 1:
-        site.update(site.send(), f"due = {Claim.ALONE}, crashes = {crashes}")
+        site.update(site.send(), f"due = {Reservation.ALONE}, crashes = {crashes}")
     site.start(attempts=20)
     await asyncio.sleep(0.01)
     assert site.rows(f"due = {NEVER}") == [False, True]
@@ -281,7 +285,7 @@ async def test_the_relay_leaves_sqlite_to_its_handler_while_no_worker_is_free(si
     with with_concurrent_writers():
         site.send()
         await asyncio.sleep(3)
-    assert (site.published[-1].backlog, site.rows()) == (2, [Claim.SHARED, 0])
+    assert (site.published[-1].backlog, site.rows()) == (2, [Reservation.SHARED, 0])
 
 
 @in_virtual_time
@@ -292,11 +296,11 @@ async def test_a_relay_that_is_stopping_finishes_its_deliveries_and_takes_up_not
     ids = [site.send(0), site.send(5), site.send(0)]
     relay = site.start(poll_s=0.1)
     await asyncio.sleep(0.01)
-    assert site.rows() == [Claim.SHARED] * 2
+    assert site.rows() == [Reservation.SHARED] * 2
     site.run.should_stop = True
     site.send(at=PAST)
     await asyncio.sleep(1)
-    assert site.rows() == [Claim.SHARED, 0]
+    assert site.rows() == [Reservation.SHARED, 0]
     site.statements.clear()
     await asyncio.sleep(1)
     assert site.count("quorate_fence") == 0
@@ -426,11 +430,11 @@ async def test_a_coroutine_fails_at_its_time_limit(site: Site) -> None:
 
 @in_virtual_time
 async def test_a_call_that_cannot_be_cancelled_blocks_only_its_key(site: Site) -> None:
-    quick = [site.send() for _ in range(3)]  # so that the others are claimed together
+    quick = [site.send() for _ in range(3)]  # so that the others are reserved together
     hung, _, other = site.send(FOREVER_S, key="a"), site.send(key="a"), site.send(key="b")
     relay = site.start(function=site.handle_like_a_thread, time_limit_s=0.3, backoff_s=0)
     await asyncio.sleep(0.6)
-    assert (site.calls, site.rows()) == ([*quick, hung, other], [Claim.SHARED, 0])
+    assert (site.calls, site.rows()) == ([*quick, hung, other], [Reservation.SHARED, 0])
     assert hung in site.problems()[HealthReason.RUN_OVERDUE]
     site.run.should_stop = True
     await asyncio.wait_for(relay, 1)
@@ -449,14 +453,16 @@ async def test_overdue_calls_and_their_replacements_are_limited(site: Site) -> N
     assert site.rows("failures") == [1] * 4  # each has suppressed its cancellation
 
 
-@pytest.mark.parametrize("loses_claim", [False, True])
+@pytest.mark.parametrize("loses_reservation", [False, True])
 @in_virtual_time
-async def test_a_relay_that_reconnects_repeats_no_delivery(site: Site, loses_claim: bool) -> None:
+async def test_a_relay_that_reconnects_repeats_no_delivery(
+    site: Site, loses_reservation: bool
+) -> None:
     ids = [site.send(20), site.send(2), site.send(-2)]
     site.start(concurrency=4)
     await asyncio.sleep(1)
     site.go_down()
-    if loses_claim:
+    if loses_reservation:
         site.update(ids[0], "due = 0")
     await asyncio.sleep(10)
     assert HealthReason.SINGLETON_FAILING in site.problems()
@@ -487,14 +493,14 @@ def interrupting(
     return mock.patch.object(RelayConnection, "transaction", unreliable)
 
 
-FIRST_CLAIM, FIRST_RESULT = 3, 4
+FIRST_RESERVATION, FIRST_RESULT = 3, 4
 """The numbers of these transactions. A relay begins with its start and a query for work."""
 
 
-@pytest.mark.parametrize(("interrupted", "left"), [(FIRST_CLAIM, [0]), (FIRST_RESULT, [])])
+@pytest.mark.parametrize(("interrupted", "left"), [(FIRST_RESERVATION, [0]), (FIRST_RESULT, [])])
 @pytest.mark.parametrize("commits", [False, True])
 @in_virtual_time
-async def test_a_relay_that_is_stopping_reconnects_and_leaves_no_claim(
+async def test_a_relay_that_is_stopping_reconnects_and_leaves_no_reservation(
     site: Site, interrupted: int, left: list[int], commits: bool
 ) -> None:
     site.send(0.01)
@@ -599,15 +605,15 @@ async def test_a_relay_makes_way_at_once_if_it_cannot_start_or_has_lost_a_worker
 
 
 @in_virtual_time
-async def test_a_relay_that_reconnects_leaves_the_claims_of_its_successor(site: Site) -> None:
+async def test_a_relay_that_reconnects_leaves_the_reservations_of_its_successor(site: Site) -> None:
     relay = site.start()
     await asyncio.sleep(1)
     site.connection.close()
     site.take_over()
-    site.update(site.send(), f"due = {Claim.SHARED}")
+    site.update(site.send(), f"due = {Reservation.SHARED}")
     with pytest.raises(Fenced):
         await asyncio.wait_for(relay, 0.5)
-    assert site.rows() == [Claim.SHARED]
+    assert site.rows() == [Reservation.SHARED]
 
 
 @in_virtual_time

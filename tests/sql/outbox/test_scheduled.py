@@ -191,7 +191,7 @@ def test_a_change_during_a_failing_delivery(is_replaced: bool) -> None:
 
 
 @pytest.mark.slow
-def test_a_claimed_message_behind_a_slow_one_can_still_be_cancelled() -> None:
+def test_a_reserved_message_behind_a_slow_one_can_still_be_cancelled() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         calls = []
 
@@ -201,7 +201,7 @@ def test_a_claimed_message_behind_a_slow_one_can_still_be_cancelled() -> None:
                 cancel(shop, "tick")
                 await asyncio.sleep(5)
 
-        for _ in range(3):  # after fast deliveries, the relay claims ahead
+        for _ in range(3):  # after fast deliveries, the relay reserves ahead
             shop.send("fast")
         shop.send("slow")
         shop.send("tick", repeat=1, name="tick")

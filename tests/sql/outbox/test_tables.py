@@ -16,7 +16,7 @@ from quorate.sql.connection import adapt, run_blocking
 from quorate.sql.outbox.batches import CHARACTERS_MAX, ROWS_MAX, RowBatches
 from quorate.sql.outbox.scheduled import ScheduledTable
 from quorate.sql.outbox.schema import KEY_INDEX
-from quorate.sql.outbox.table import Claim, MessageTable
+from quorate.sql.outbox.table import MessageTable, Reservation
 from support.servers.marks import database_cases
 from support.servers.server import Database
 from support.sql.outbox.shop import OUTBOX
@@ -44,11 +44,11 @@ def scheduled(database: sqlite3.Connection) -> ScheduledTable:
 def test_a_message_is_dropped_only_in_the_state_that_the_operator_expects(
     database: sqlite3.Connection, messages: MessageTable
 ) -> None:
-    ids = {is_claimed: OUTBOX.send(database, {}) for is_claimed in (False, True)}
-    run_blocking(messages.claim([ids[True]], Claim.SHARED))
-    for is_claimed, id in ids.items():
-        assert not run_blocking(messages.drop(id, is_claimed=not is_claimed))
-        assert run_blocking(messages.drop(id, is_claimed=is_claimed))
+    ids = {is_reserved: OUTBOX.send(database, {}) for is_reserved in (False, True)}
+    run_blocking(messages.reserve([ids[True]], Reservation.SHARED))
+    for is_reserved, id in ids.items():
+        assert not run_blocking(messages.drop(id, is_reserved=not is_reserved))
+        assert run_blocking(messages.drop(id, is_reserved=is_reserved))
 
 
 @pytest.mark.parametrize("kind", database_cases(["postgres", "mariadb", "mysql"]))
@@ -60,7 +60,7 @@ def test_a_batch_takes_few_statements_and_waits_for_no_sender(
         messages = MessageTable(sql, OUTBOX.name)
         await ScheduledTable(sql, OUTBOX.name).enqueue_due(100)
         rows = await messages.due_entries(100)
-        await messages.claim_rows(rows, Claim.SHARED)
+        await messages.reserve_rows(rows, Reservation.SHARED)
         due = [row.message for row in rows]
         await messages.delete([message.id for message in due])
         return [message.payload for message in due]

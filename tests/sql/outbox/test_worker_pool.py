@@ -123,7 +123,7 @@ async def test_the_demand_is_the_free_workers_and_as_many_as_the_handler_is_quic
     assert tasks.pool.demand() == 0
     await tasks.end("b1")
     await asyncio.sleep(3 * PREFETCH_S)
-    assert tasks.pool.demand() == 3  # time in which the relay claims nothing does not count
+    assert tasks.pool.demand() == 3  # time in which the relay reserves nothing does not count
     await tasks.end("a2")
     assert tasks.pool.demand() == 2
     tasks.pool.note_transaction(PREFETCH_S)

@@ -630,7 +630,7 @@ def test_a_lost_one_phase_commit_is_in_doubt_unless_its_key_is_found(
 
 @pytest.mark.usefixtures("_mock_dialects")
 @pytest.mark.parametrize(
-    ("claim", "error"),
+    ("insert_key", "error"),
     [
         (False, Repeated),
         (KeyLocked(), InDoubt),
@@ -638,22 +638,22 @@ def test_a_lost_one_phase_commit_is_in_doubt_unless_its_key_is_found(
         (DatabaseUnsuitable("no"), DatabaseUnsuitable),
     ],
 )
-def test_a_block_that_swallows_the_failure_to_claim_its_key_commits_nothing(
-    claim: object, error: type[Exception]
+def test_a_block_that_swallows_the_failure_to_insert_its_key_commits_nothing(
+    insert_key: object, error: type[Exception]
 ) -> None:
     tx = Transaction(True, key="k1")
-    with mock.patch.object(Branch, "claim", side_effect=[claim]), pytest.raises(error):
+    with mock.patch.object(Branch, "insert_key", side_effect=[insert_key]), pytest.raises(error):
         tx.commit.begin(tx.branches[0])
     with pytest.raises(error):
         tx.commit.run()
-    assert (tx.ends, tx.commit.claimed) == ([[False]], set())
+    assert (tx.ends, tx.commit.key_inserted_at) == ([[False]], set())
 
 
 @pytest.mark.usefixtures("_mock_dialects")
-def test_a_call_owns_its_key_once_it_has_claimed_it() -> None:
+def test_a_call_owns_its_key_once_it_has_inserted_it() -> None:
     tx = Transaction(True, key="k1")
     tx.run()
-    assert tx.commit.claimed == {"db0"}
+    assert tx.commit.key_inserted_at == {"db0"}
 
 
 @pytest.mark.usefixtures("_mock_dialects")
@@ -664,7 +664,7 @@ def test_a_failure_to_begin_is_raised() -> None:
         with pytest.raises(error):
             tx.commit.begin(tx.branches[0])
     tx = Transaction(True, key="k1")
-    unsuitable = mock.patch.object(Branch, "claim", side_effect=DatabaseUnsuitable("no table"))
+    unsuitable = mock.patch.object(Branch, "insert_key", side_effect=DatabaseUnsuitable("no table"))
     with unsuitable, pytest.raises(DatabaseUnsuitable):
         tx.commit.begin(tx.branches[0])
 
@@ -711,7 +711,7 @@ def test_a_one_phase_commit_that_arrives_between_two_lookups_is_not_taken_for_an
 def test_a_transaction_without_a_key_owns_none() -> None:
     tx = Transaction(True)
     tx.run()
-    assert not tx.commit.claimed
+    assert not tx.commit.key_inserted_at
 
 
 @pytest.mark.usefixtures("_mock_dialects")
@@ -727,9 +727,9 @@ def test_a_branch_that_is_not_listed_is_waited_for_but_not_taken_over() -> None:
 @pytest.mark.usefixtures("_mock_dialects")
 def test_a_locked_key_is_in_doubt_in_the_database_that_holds_it() -> None:
     tx = Transaction(True, True, key="k1")
-    with mock.patch.object(Branch, "claim", side_effect=[True, KeyLocked()]):
+    with mock.patch.object(Branch, "insert_key", side_effect=[True, KeyLocked()]):
         tx.fails_with(InDoubt)
-    assert (tx.commit.claimed, tx.commit.in_doubt_at) == ({"db0"}, {"db1"})
+    assert (tx.commit.key_inserted_at, tx.commit.in_doubt_at) == ({"db0"}, {"db1"})
 
 
 @pytest.mark.usefixtures("_mock_dialects")
@@ -737,6 +737,6 @@ def test_a_locked_key_is_in_doubt_in_the_database_that_holds_it() -> None:
 def test_a_one_phase_commit_with_a_key_also_inserts_a_unique_one(
     key: str | None, count: int
 ) -> None:
-    with mock.patch.object(Branch, "claim") as claim:
+    with mock.patch.object(Branch, "insert_key") as insert_key:
         Transaction(True, key=key).run()
-    assert len({call.args for call in claim.call_args_list}) == count
+    assert len({call.args for call in insert_key.call_args_list}) == count

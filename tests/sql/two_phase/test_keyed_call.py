@@ -96,7 +96,7 @@ def test_a_key_without_a_call_matches_every_call(
 def test_a_rejection_ends_the_doubt_about_a_locked_key(pay: Any) -> None:
     """The first attempt waits in vain for the other request, and the second finds it committed."""
     pay(20)
-    locked = mock.patch.object(Branch, "claim", side_effect=[KeyLocked(), False])
+    locked = mock.patch.object(Branch, "insert_key", side_effect=[KeyLocked(), False])
     with locked, pytest.raises(InvalidValue, match="other arguments"):
         pay(30)
 

@@ -82,14 +82,16 @@ def test_only_what_is_safe_is_retried_and_a_doubt_is_never_hidden(
 def attempt(
     error: Exception | None = None,
     *,
-    claimed: Iterable[str] = (),
+    key_inserted_at: Iterable[str] = (),
     is_own: bool = True,
     repeated: bool = False,
 ) -> Any:
     """A transaction that ends with `error`, which is that of its commit if `is_own`."""
     transaction = mock.MagicMock(repeated=repeated)
     transaction._commit = mock.Mock(
-        error=error if is_own else None, claimed=set(claimed), in_doubt_at=set(claimed)
+        error=error if is_own else None,
+        key_inserted_at=set(key_inserted_at),
+        in_doubt_at=set(key_inserted_at),
     )
     for end in transaction.__exit__, transaction.__aexit__:
         end.side_effect = error
@@ -172,24 +174,27 @@ def test_a_lost_branch_is_reported_in_preference_to_a_doubt() -> None:
 @pytest.mark.parametrize(
     ("second", "id"),
     [
-        (attempt(InDoubt("second", ""), claimed=["ledger"]), key_id("key")),
-        (attempt(InDoubt("second", ""), claimed=["orders"]), "second"),
-        (attempt(Aborted(), claimed=["ledger"]), "first"),
+        (attempt(InDoubt("second", ""), key_inserted_at=["ledger"]), key_id("key")),
+        (attempt(InDoubt("second", ""), key_inserted_at=["orders"]), "second"),
+        (attempt(Aborted(), key_inserted_at=["ledger"]), "first"),
     ],
 )
 def test_the_id_of_a_doubt_covers_each_attempt_that_may_commit(second: Any, id: str) -> None:
-    first = attempt(InDoubt("first", ""), claimed=["orders"])
+    first = attempt(InDoubt("first", ""), key_inserted_at=["orders"])
     assert call(first, second, attempt(Aborted())).id == id
 
 
 def test_waiting_for_the_key_of_an_earlier_attempt_is_no_second_doubt() -> None:
     waiting = attempt(InDoubt("second", ""))
     waiting._commit.in_doubt_at = {"orders"}
-    assert call(attempt(InDoubt("first", ""), claimed=["orders"]), waiting, waiting).id == "first"
+    assert (
+        call(attempt(InDoubt("first", ""), key_inserted_at=["orders"]), waiting, waiting).id
+        == "first"
+    )
 
 
 def test_inserting_the_key_does_not_end_the_doubt_about_an_inner_transaction() -> None:
     inner = InDoubt("inner", "")
-    later = attempt(Aborted(), claimed=["orders"])
-    assert call(attempt(inner, claimed=["orders"], is_own=False), later, later) is inner
+    later = attempt(Aborted(), key_inserted_at=["orders"])
+    assert call(attempt(inner, key_inserted_at=["orders"], is_own=False), later, later) is inner
     assert call(inner) is inner

@@ -6,7 +6,7 @@ A program cannot atomically commit a transaction and also send a message: it may
 two. So it inserts the message into a table as part of the transaction, and a relay delivers it.
 
 - `outbox` is the public API for senders and operators, and `inbox` the one for receivers.
-- `relay` is the singleton job that claims messages and records the results, on its own
+- `relay` is the singleton job that reserves messages and records the results, on its own
   `relay_connection`. Its `worker_pool` calls the handler, and `isolation` decides which messages
   must be delivered alone after a crash. `backlog` counts the messages for its status.
 - `table` has the statements on the messages that are due, and `scheduled` those on the messages
@@ -24,6 +24,6 @@ Invariants:
 4. All writes of the relay are fenced, so a former relay cannot change its successor's rows.
 5. A scheduled message enters the message table only when it is due by the database's clock, in the
    transaction that deletes its schedule or advances it to the next time.
-6. A message is marked as claimed before it is delivered, so a relay's successor knows which
+6. A message is marked as reserved before it is delivered, so a relay's successor knows which
    messages may have crashed the previous relay.
 """

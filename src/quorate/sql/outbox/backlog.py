@@ -46,7 +46,7 @@ class BacklogCounter:
         self._counted_s = -math.inf
 
     async def refresh(self, table: MessageTable, *, has_news: bool) -> OutboxStatus:
-        """Count if that is due, and return the status. `has_news`: messages were claimed."""
+        """Count if that is due, and return the status. `has_news`: messages were reserved."""
         # Count again before delivering if the last count was 0. Otherwise a handler that hangs
         # could leave a published status that says nothing is waiting.
         if self.status is not None and (self.status.backlog or not has_news):

@@ -1,10 +1,10 @@
-"""Calls the handler for the messages that a relay has claimed, in several threads or tasks.
+"""Calls the handler for the messages that a relay has reserved, in several threads or tasks.
 
 A worker takes the oldest message whose key no other worker has. Workers never use the relay's
 connection: they leave their results here, and the relay records them.
 
 A call that exceeds its time limit is *overdue*. A coroutine is cancelled then. A thread cannot be,
-so another worker takes its place, and its message stays claimed until the call ends.
+so another worker takes its place, and its message stays reserved until the call ends.
 """
 
 import abc
@@ -31,8 +31,9 @@ from quorate.sql.outbox.message import OutboxMessage
 
 BATCH_MAX = 100
 PREFETCH_S = 0.2
-"""The relay claims ahead as many messages as the handler delivers in this time. With more, a crash
-would cause more duplicates and suspects; with none, each fast delivery would wait for a commit."""
+"""The relay reserves ahead as many messages as the handler delivers in this time. With more, a
+crash would cause more duplicates and suspects; with none, each fast delivery would wait for a
+commit."""
 PREFETCH_TRANSACTIONS = 4
 """With a distant database, a batch lasts as long as this many of the relay's transactions."""
 PREFETCH_MAX_S = 2.0
@@ -54,7 +55,7 @@ class Delivery(NamedTuple):
 
 @dataclass
 class Results:
-    """What has become of claimed messages. The `released` ones were not passed to the handler."""
+    """What has become of reserved messages. The `released` ones were not passed to the handler."""
 
     delivered: list[OutboxMessage] = field(default_factory=list)
     failed: list[tuple[OutboxMessage, BaseException]] = field(default_factory=list)
@@ -70,7 +71,7 @@ class Results:
 
 
 class WorkerPool(abc.ABC):
-    """The claimed messages of one relay, and the workers that deliver them. It is thread-safe.
+    """The reserved messages of one relay, and the workers that deliver them. It is thread-safe.
 
     Attributes:
         worker_error: The error of a thread wrapper that has ended a worker, if any.
@@ -123,17 +124,17 @@ class WorkerPool(abc.ABC):
             self._start_worker()
 
     def demand(self) -> int:
-        """Return how many messages the relay should claim: none while every worker has work."""
+        """Return how many messages the relay should reserve: none while every worker has work."""
         with self._mutex:
             free = self._concurrency - len(self._running) - len(self._startable())
             # Only the handler's own time counts. By the clock on the wall, a relay whose
-            # transactions are slow would see few deliveries, claim few, and so stay slow.
+            # transactions are slow would see few deliveries, reserve few, and so stay slow.
             budget_s = self._prefetch_s * self._concurrency
             ahead = sum(total_s <= budget_s for total_s in itertools.accumulate(self._durations_s))
         return min(free + ahead, BATCH_MAX) if free > 0 else 0
 
     def note_transaction(self, duration_s: float) -> None:
-        """Adapt the size of a batch to the time that the relay has needed to claim one."""
+        """Adapt the size of a batch to the time that the relay has needed to reserve one."""
         self._prefetch_s = min(max(PREFETCH_TRANSACTIONS * duration_s, PREFETCH_S), PREFETCH_MAX_S)
 
     def replace_overdue(self) -> list[Delivery]:
@@ -143,8 +144,8 @@ class WorkerPool(abc.ABC):
             late = [call for call in self._running.values() if call.started_s < limit_s]
             for message, _ in late[: OVERDUE_MAX - len(self._overdue)]:
                 self._overdue[message.id] = self._running.pop(message.id)
-                # From now on, only the claim in the database blocks this key. A later message of
-                # the key that stayed pending would overtake the overdue one.
+                # From now on, only the reservation in the database blocks this key. A later message
+                # of the key that stayed pending would overtake the overdue one.
                 self._hold_back(message.key)
             overdue = list(self._overdue.values())
         if late:
@@ -240,7 +241,7 @@ class WorkerPool(abc.ABC):
                 self._hold_back(message.key)
 
     def _abandon_overdue(self) -> None:
-        """Count the overdue calls as failed, so that the relay can stop and leave no claims."""
+        """Count the overdue calls as failed, so that the relay can stop with none reserved."""
         for delivery in self._overdue.values():
             self._results.failed.append((delivery.message, self._timeout_error()))
         self._overdue.clear()

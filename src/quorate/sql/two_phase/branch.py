@@ -79,7 +79,7 @@ class Branch:
         with self._own_statements():
             return self.dialect.database_id()
 
-    def claim(self, *ids: str) -> bool:
+    def insert_key(self, *ids: str) -> bool:
         """Insert an idempotency key, and any `KeyedCall`. Return False if it is already committed.
 
         If a concurrent transaction has inserted the same key, this waits for it to end, and raises

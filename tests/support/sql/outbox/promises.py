@@ -96,8 +96,8 @@ async def delete_up_to(self: MessageTable, ids: Sequence[str]) -> None:
             await self._sql.execute(f"DELETE FROM {MESSAGES} WHERE number <= ?", number)
 
 
-def only_claims_block(self: MessageTable, _after: int, **kind: bool) -> tuple[object, ...]:
-    """Let a key wait only for its claimed messages, because none is due after `NEVER`."""
+def only_reservations_block(self: MessageTable, _after: int, **kind: bool) -> tuple[object, ...]:
+    """Let a key wait only for its reserved messages, because none is due after `NEVER`."""
     return key_parameters(self, NEVER, **kind)
 
 
@@ -107,7 +107,7 @@ MUTANTS = {
     ),
     "no-lock-on-keys": Mutant((MessageTable, "_lock_key", replaced_by(always)), Promise.IN_ORDER),
     "overtakes-in-backoff": Mutant(
-        (MessageTable, "_key_parameters", replaced_by(only_claims_block)), Promise.IN_ORDER
+        (MessageTable, "_key_parameters", replaced_by(only_reservations_block)), Promise.IN_ORDER
     ),
     "overtakes-in-a-batch": Mutant((WorkerPool, "_hold_back", returns(None)), Promise.IN_ORDER),
     "no-inbox": Mutant((inbox, "_record", replaced_by(always)), Promise.ONCE),
