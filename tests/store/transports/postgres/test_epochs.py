@@ -302,3 +302,15 @@ async def test_others_see_the_token_that_a_holder_has_across_clean_restarts(worl
         await check(second_token)
         following.cancel()
         assert followed == [first_token, second_token]
+
+
+@simulate(seeds=1)
+async def test_a_client_learns_the_new_id_although_its_connection_has_lasted(world: World) -> None:
+    """Behind a pooler, a process may see nothing of a restart but another one's resumption."""
+    with database(world) as server:
+        idle, busy = await started(world, "idle", "busy")
+        store_id = (await idle(idle.client.info)).store_id
+        server.tables.restart()
+        await busy.put("x")
+        assert await idle.get("x")
+        await idle.put("y", store_id=store_id)
