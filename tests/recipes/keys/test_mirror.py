@@ -30,7 +30,7 @@ from quorate.store.api.values import decode
 from quorate.store.health.registry import STALL_S, HealthRegistry
 from quorate.store.state import history
 from quorate.store.transports.native.dispatcher import TIMED_OUT
-from quorate.store.transports.watch import LAZY_EVENTS, LinkProgress, WatchBuffer, WatchSpec
+from quorate.store.transports.watch import LinkProgress, WatchBuffer, WatchSpec
 from support.client.helpers import spy
 from support.recipes.scripted_core import never
 from support.simulator import World, simulate
@@ -612,7 +612,7 @@ def test_only_open_asyncio_mirrors_of_this_process_restart_eagerly(
 
 
 @simulate(seeds=1)
-async def test_a_mirror_creates_only_a_few_events_of_its_snapshot_at_a_time(world: World) -> None:
+async def test_a_mirror_creates_only_one_event_of_its_snapshot_at_a_time(world: World) -> None:
     """The garbage collector would scan the events of all 300 keys again and again. They are counted
     when the mirror has reached the last key."""
     start_replicas(world)
@@ -629,4 +629,4 @@ async def test_a_mirror_creates_only_a_few_events_of_its_snapshot_at_a_time(worl
         with mock.patch.object(Decoder, "_name", counting):
             many = await client.mirror("many/", dict[str, int])
         assert many.value == {f"{n:03}": n for n in range(300)}
-    assert 0 < max(counts) <= LAZY_EVENTS
+    assert max(counts) == 1

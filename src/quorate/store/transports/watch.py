@@ -6,7 +6,7 @@ import math
 from bisect import bisect_right
 from collections import deque
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator
-from itertools import chain, groupby
+from itertools import groupby
 from operator import itemgetter
 from typing import Any, NamedTuple, Self
 
@@ -22,8 +22,6 @@ UNREAD_BYTES_MAX = 64 << 20
 """A watch is suspended while its unread changes use more memory than this."""
 EVENT_BYTES = 500
 """The approximate memory of an event, excluding its key and values."""
-LAZY_EVENTS = 64
-"""The number of events of a lazy snapshot that exist at a time."""
 
 _revision_of = itemgetter(2)
 
@@ -143,21 +141,36 @@ class WatchBuffer:
             if message.more:
                 return
             self._fragments = []
-            convert = self._lazy_events if self.spec.lazy_snapshots else self._key_events
-            self._append(message.revision, *convert(events), message)
+            self._append(message.revision, events, message, is_lazy=self.spec.lazy_snapshots)
         elif complete := bisect_right(events, message.revision, key=_revision_of):
             self._fragments = events[complete:]
             for revision, group in groupby(events[:complete], _revision_of):
-                self._append(revision, *self._key_events(group), message)
+                self._append(revision, list(group), message, is_lazy=False)
         self._position = Position(message.revision, message.store_id)
         self.is_established = True
         # A backlog may end before the revision of a Progress that has overtaken it.
         self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
     def _append(
-        self, revision: int, events: Iterable[KeyEvent], size: int, page: messages.Changes
+        self,
+        revision: int,
+        received: list[messages.WatchEvent],
+        page: messages.Changes,
+        *,
+        is_lazy: bool,
     ) -> None:
         """Add the change of a revision that a page has completed."""
+        size = 0
+        for key, stored, _, replaced in received:
+            size += EVENT_BYTES + len(key)
+            if stored:
+                size += len(stored[0])
+            if replaced:
+                size += len(replaced[0])
+        # The garbage collector soon ignores the plain tuples of a message, but never a NamedTuple.
+        # So the events of a lazy snapshot are created only while they are being read.
+        created = self._key_events(received)
+        events = created if is_lazy else tuple(created)
         # The constructor of a NamedTuple is a Python function, which is slow for every event.
         change = tuple.__new__(Change, (revision, events, page.is_snapshot, page.store_id))
         self.changes.append(change)
@@ -165,32 +178,18 @@ class WatchBuffer:
         self._unread_bytes += size
         self._wakeup.set()
 
-    def _lazy_events(self, snapshot: list[messages.WatchEvent]) -> tuple[Iterator[KeyEvent], int]:
-        """Like `_key_events`, but create the events only while they are being read."""
-        # The garbage collector soon ignores the plain tuples of a message, but never a NamedTuple.
-        starts = range(0, len(snapshot), LAZY_EVENTS)
-        parts = (self._key_events(snapshot[at : at + LAZY_EVENTS])[0] for at in starts)
-        size = sum(EVENT_BYTES + len(key) + len(item[0]) for key, item, _, _ in snapshot if item)
-        return chain.from_iterable(parts), size
-
-    def _key_events(self, group: Iterable[messages.WatchEvent]) -> tuple[Iterable[KeyEvent], int]:
-        """Return the events as a reader gets them, and their approximate memory."""
+    def _key_events(self, received: list[messages.WatchEvent]) -> Iterator[KeyEvent]:
+        """Yield the events as a reader gets them."""
         new, translate = tuple.__new__, self.translate
-        events = []
-        size = 0
-        for key, stored, _, replaced in group:
+        for key, stored, _, replaced in received:
             item = previous = None
-            size += EVENT_BYTES + len(key)
             if stored:
                 value, created, modified, version, lease = stored
                 item = new(Item, (key, value, created, modified, version, lease))
-                size += len(value)
             if replaced:
                 previous = Item(key, *replaced)
-                size += len(previous.value)
             event = new(KeyEvent, (key, item, previous))
-            events.append(event if translate is None else translate(event))
-        return tuple(events), size
+            yield event if translate is None else translate(event)
 
     def fail(self, error: Exception) -> None:
         """Make `next` raise `error` once all buffered changes have been read."""
