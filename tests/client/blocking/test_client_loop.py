@@ -23,8 +23,8 @@ def loop_on_a_manual_clock(monkeypatch):
         yield loop, polls, clock.now
 
 
-def test_tasks_that_wake_each_other_cause_no_polls(monkeypatch):
-    """A hundred iterations in no time make only the loop's first poll."""
+def test_a_busy_loop_polls_in_every_fourth_iteration(monkeypatch):
+    """The task yields 100 times in no time. With its start and its end, that is 102 iterations."""
 
     async def yield_often():
         for _ in range(100):
@@ -32,17 +32,17 @@ def test_tasks_that_wake_each_other_cause_no_polls(monkeypatch):
 
     with loop_on_a_manual_clock(monkeypatch) as (loop, polls, _):
         loop.run_until_complete(yield_often())
-        assert [call.args[0] for call in polls.call_args_list].count(loop._selector) == 1
+        assert [call.args[0] for call in polls.call_args_list].count(loop._selector) == 26
 
 
-def test_a_task_that_never_waits_does_not_starve_a_socket(monkeypatch):
-    """Each iteration takes 0.3 of the interval, so the fourth finds the data that has arrived."""
+def test_a_task_that_works_in_long_slices_does_not_starve_a_socket(monkeypatch):
+    """Each iteration takes 0.6 of the interval, so the second finds the data that has arrived."""
 
     async def iterations_until_read():
         loop.add_reader(reader, (is_read := asyncio.Event()).set)
         writer.send(b"renewed")
         for iteration in range(1, 100):
-            now.return_value += 0.3 * POLL_S
+            now.return_value += 0.6 * POLL_S
             await asyncio.sleep(0)
             if is_read.is_set():
                 return iteration
@@ -50,7 +50,7 @@ def test_a_task_that_never_waits_does_not_starve_a_socket(monkeypatch):
 
     reader, writer = socket.socketpair()
     with reader, writer, loop_on_a_manual_clock(monkeypatch) as (loop, _, now):
-        assert loop.run_until_complete(iterations_until_read()) == 5  # the task sees it one later
+        assert loop.run_until_complete(iterations_until_read()) == 3  # the task sees it one later
 
 
 def test_an_idle_loop_waits_for_its_sockets_at_once(monkeypatch):

@@ -423,3 +423,22 @@ def test_the_loop_can_import_while_its_caller_holds_the_import_lock(thread: Loop
     finally:
         _imp.release_lock()  # raises unless this thread holds the lock
         _imp.release_lock()
+
+
+@pytest.mark.parametrize("error", [asyncio.CancelledError, ValueError])
+def test_a_call_that_its_caller_has_left_is_freed_without_a_collection(error) -> None:
+    """The coroutine's frame holds an event, as that of a real call holds its client."""
+
+    async def fail(_held):
+        raise error
+
+    gc.disable()
+    try:
+        with contextlib.closing(asyncio.new_event_loop()) as loop:
+            alive = weakref.ref(held := asyncio.Event())
+            LoopFuture(fail(held)).start(loop)
+            del held
+            loop.run_until_complete(asyncio.sleep(0))
+        assert alive() is None
+    finally:
+        gc.enable()
