@@ -64,8 +64,8 @@ class Principal(msgspec.Struct, frozen=True):
         It is authenticated with the cluster's secret. Otherwise any client could connect to the
         leader and claim to be forwarding the requests of root.
         """
-        claim = framing.encode_body(("forwarded identity", self.token_hash, self.common_name))
-        proof = hmac.digest(secret.encode(), claim, "sha256")
+        signed = framing.encode_body(("forwarded identity", self.token_hash, self.common_name))
+        proof = hmac.digest(secret.encode(), signed, "sha256")
         return messages.ForwardedIdentity(self.token_hash, self.common_name, proof)
 
     @staticmethod

@@ -265,7 +265,7 @@ async def test_a_restore_copies_exactly_the_keys_of_its_backup_and_replaces_no_o
 
 
 @on_site
-async def test_a_restore_leaves_no_key_after_it_has_lost_its_claim(site: Site) -> None:
+async def test_a_restore_leaves_no_key_after_it_has_lost_its_marker(site: Site) -> None:
     async def write_and_delete(*args: Any) -> bool:
         succeeded = await write_if(*args)
         if await site.count():

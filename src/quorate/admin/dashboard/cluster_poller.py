@@ -87,8 +87,8 @@ class ClusterPoller:
 def _leader(reports: Sequence[Report]) -> str:
     """Return the leader, or "". A partitioned leader may not know yet that it was replaced."""
     followers = Counter(report.leader for report in reports)
-    claimants = [report.node for report in reports if report.leads]
-    return max(claimants, key=followers.__getitem__, default="")
+    leaders = [report.node for report in reports if report.leads]
+    return max(leaders, key=followers.__getitem__, default="")
 
 
 def _replica(status: ReplicaStatus, names: Mapping[str, str], newest: int) -> dict[str, Any]:

@@ -1,6 +1,6 @@
 """Sanitizes the status reports of a PBFT cluster, some of which may come from faulty replicas.
 
-A report is taken only as its replica's claim about itself. The membership comes from the signed
+A report is taken only as its replica's statement about itself. The membership comes from the signed
 configuration, and a replica counts as the leader only if at least one correct replica agrees.
 """
 
@@ -94,10 +94,10 @@ def sanitized(report: Report, members: Members) -> Report:
     )
 
 
-def with_confirmed_claims(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
-    """Return the report, without the claims that fewer than f + 1 replicas make.
+def confirmed(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
+    """Return the report, without the statements that fewer than f + 1 replicas make.
 
-    These are the claims that the replica leads, and that a peer has another store.
+    These are the statements that the replica leads, and that a peer has another store.
     """
     witnesses = Counter(node for other in reports for node in other.foreign)
     report = replace(report, foreign=[it for it in report.foreign if witnesses[it] > faults_max])

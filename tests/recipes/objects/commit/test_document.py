@@ -93,7 +93,7 @@ def test_a_place_counts_towards_the_size_until_a_request_removes_it() -> None:
     state = filled()
     size = state.size
     for index in range(3):
-        commit(state, TransactionPart(1, index, False, bytes(1000)), 1, claim={"items": None})
+        commit(state, TransactionPart(1, index, False, bytes(1000)), 1, intent={"items": None})
     assert 3000 < state.size - size < 3300
     assert commit(state, prepare(state, setting("a")), expired=[1])
     assert state.size == size

@@ -98,7 +98,7 @@ async def test_a_distant_writer_that_uses_another_item_in_each_run_does_not_star
         await asyncio.sleep(0.02)
         await near.call(Script.run, lambda it: it.items.update({keys[-1]: uuid4()}))
     await call
-    assert len(keys) <= turns.EXACT_CLAIMS + 3
+    assert len(keys) <= turns.EXACT_INTENTS + 3
 
 
 @pytest.mark.slow
@@ -166,21 +166,21 @@ def test_a_slow_writer_reserves_more_only_after_it_has_lost_a_reservation(
     assert mine.request(None, reads, reserves=True).timeout_ms == timeout_ms
 
 
-def test_a_writer_claims_more_after_repeated_conflicts() -> None:
+def test_an_intent_covers_more_after_repeated_conflicts() -> None:
     mine, reads = new_turns(Document()), {"items": FieldRead(items={"a": b""})}
-    for _ in range(turns.EXACT_CLAIMS):
-        assert mine.request(None, reads).claim == {"items": {"a"}}
-        assert mine.request(ObjectTransaction(1, reads, {}), reads).claim is None
+    for _ in range(turns.EXACT_INTENTS):
+        assert mine.request(None, reads).intent == {"items": {"a"}}
+        assert mine.request(ObjectTransaction(1, reads, {}), reads).intent is None
         mine.note_outcome(is_committed=False)
-    assert mine.request(ObjectTransaction(1, reads, {}), reads).claim == {"items": None}
+    assert mine.request(ObjectTransaction(1, reads, {}), reads).intent == {"items": None}
 
 
-def test_a_writer_that_has_read_much_makes_a_short_claim(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(turns, "CLAIM_BYTES_MAX", 10)
+def test_a_writer_that_has_read_much_has_a_short_intent(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(turns, "INTENT_BYTES_MAX", 10)
     mine = new_turns(Document())
     reads = {name: FieldRead(items=dict.fromkeys(name, b"")) for name in ("ab", "abc")}
-    assert mine.request(None, reads).claim == {"ab": {"a", "b"}, "abc": None}
-    assert mine.request(None, reads | {WHOLE_OBJECT: FieldRead(0)}).claim == {WHOLE_OBJECT: None}
+    assert mine.request(None, reads).intent == {"ab": {"a", "b"}, "abc": None}
+    assert mine.request(None, reads | {WHOLE_OBJECT: FieldRead(0)}).intent == {WHOLE_OBJECT: None}
 
 
 @pytest.mark.slow
@@ -211,7 +211,7 @@ async def test_constant_conflicts_cause_one_warning(site: Site) -> None:
 
 def test_only_a_near_writer_takes_its_next_place_in_advance() -> None:
     state = Document()
-    state.apply(msgpack.encode(Request(1, None, claim={"count": None})))
+    state.apply(msgpack.encode(Request(1, None, intent={"count": None})))
     mine = new_turns(state)
     assert mine.contested_field({"count": None}) == "count"
     assert mine.should_queue_again()
@@ -354,9 +354,9 @@ async def test_a_call_for_which_the_others_do_not_wait_times_out(site: Site) -> 
         await call_slowly_beside_a_writer(site, [])
 
 
-def test_the_size_of_a_claim_does_not_depend_on_the_length_of_the_keys() -> None:
+def test_the_size_of_an_intent_does_not_depend_on_the_length_of_the_keys() -> None:
     reads = {str(field): FieldRead(items={"é" * 10_000: b""}) for field in range(100)}
-    assert len(msgpack.encode(new_turns(Document()).request(None, reads))) < turns.CLAIM_BYTES_MAX
+    assert len(msgpack.encode(new_turns(Document()).request(None, reads))) < turns.INTENT_BYTES_MAX
 
 
 def test_neither_a_renewed_place_nor_the_writers_own_is_abandoned() -> None:
@@ -462,8 +462,8 @@ async def test_a_slow_writer_that_has_lost_its_place_reserves_nothing_until_its_
     site: Site,
 ) -> None:
     async def overtake(append: Any) -> bool:
-        claim = {WHOLE_OBJECT: None}
-        await append_request(other, Request(2, None, claim, 60_000, expired=[writer]))
+        intent = {WHOLE_OBJECT: None}
+        await append_request(other, Request(2, None, intent, 60_000, expired=[writer]))
         return await append()
 
     slow, other = await site.open(Script), await site.open(Script)

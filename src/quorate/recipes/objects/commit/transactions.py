@@ -24,7 +24,7 @@ Footprint = dict[str, set[str] | None]
 """Parts of an object: for each field, the keys of some items, or None for the whole field."""
 
 WHOLE_OBJECT = ""
-"""The name under which a transaction reads or claims all fields, including absent ones."""
+"""The name that stands for all fields in a read or an intent, including absent ones."""
 INTERNAL_PREFIX = "$"
 DIGEST_BYTES = 16
 """The length of a fingerprint. Fingerprints decide which transactions commit, so this length is
@@ -101,12 +101,12 @@ class Request(_Record):
     """The only command of an object's state machine.
 
     If the transaction is rejected or incomplete, its writer takes or keeps a place in the queue.
-    A request with neither a transaction nor a claim gives up that place.
+    A request with neither a transaction nor an intent gives up that place.
 
     Attributes:
         writer: The random id of the sending copy.
         transaction: What to commit, if anything.
-        claim: The data that later writers must not change while this writer is in the queue. By
+        intent: The data that later writers must not change while this writer is in the queue. By
             default, this is all that the transaction has read.
         timeout_ms: How long others should wait for the writer to use its turn.
         queues_again: Whether the writer goes to the end of the queue after a commit.
@@ -116,7 +116,7 @@ class Request(_Record):
 
     writer: int
     transaction: ObjectTransaction | TransactionPart | None
-    claim: Footprint | None = None
+    intent: Footprint | None = None
     timeout_ms: Annotated[int, msgspec.Meta(ge=0, le=1 << 31)] = 0
     queues_again: bool = False
     expired: list[int] = []
@@ -164,14 +164,14 @@ def write_footprint(writes: dict[str, Write]) -> Footprint:
     return footprint
 
 
-def first_overlap(claim: Footprint, written: Footprint) -> str | None:
+def first_overlap(intent: Footprint, written: Footprint) -> str | None:
     """Return the name of a field in which two footprints overlap, if there is one."""
     for name, keys in written.items():
-        if WHOLE_OBJECT in claim:
+        if WHOLE_OBJECT in intent:
             return name
-        if name in claim:
-            claimed = claim[name]
-            if claimed is None or keys is None or not claimed.isdisjoint(keys):
+        if name in intent:
+            intended = intent[name]
+            if intended is None or keys is None or not intended.isdisjoint(keys):
                 return name
     return None
 

@@ -79,7 +79,7 @@ class EtcdLeases:
             await self.clean_up(partial(self.revoke, lease), deadline)
             raise
 
-    async def claim(self, lease: int, ttl_ms: int, deadline: float) -> None:
+    async def grant_chosen(self, lease: int, ttl_ms: int, deadline: float) -> None:
         """Grant a lease whose id other clients choose too. Raises RequestFailed if it is in use."""
         request = schema.LeaseGrantRequest(TTL=math.ceil(ttl_ms / 1000), ID=lease)
         try:

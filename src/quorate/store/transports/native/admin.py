@@ -106,7 +106,7 @@ async def survey_members(
         replace(
             status,
             report=status.report
-            and untrusted_status.with_confirmed_claims(status.report, reports, members.faults_max),
+            and untrusted_status.confirmed(status.report, reports, members.faults_max),
             faults_max=members.faults_max,
         )
         for status in statuses

@@ -70,7 +70,7 @@ class ReplicaEvents:
         return self.size_bytes - before
 
     def advance(self, progress: messages.Progress) -> None:
-        """Record the replica's claim that there are no further events up to a revision."""
+        """Record the replica's report that there are no further events up to a revision."""
         if self.is_in_sync:
             self._complete = progress.revision
             self.store_id = progress.store_id
@@ -128,15 +128,15 @@ class WatchQuorum:
         return replace(self.request, id=id, since=since, store_id=self.store_id)
 
     def is_agreed(self, replicas: int) -> bool:
-        """Whether a claim by this many replicas is true, because at least one is correct."""
+        """Whether a report by this many replicas is true, because at least one is correct."""
         return replicas > self._faults
 
-    def agreed_revision(self, claims: list[int]) -> int:
-        """Return the highest revision that f + 1 replicas claim to have reached."""
-        # If we took the maximum, faulty n4 could claim that nothing happened up to revision 100,
+    def agreed_revision(self, reported: list[int]) -> int:
+        """Return the highest revision that f + 1 replicas say that they have reached."""
+        # If we took the maximum, faulty n4 could report that nothing happened up to revision 100,
         # and the watch would skip a put at revision 50. If we took the minimum, n4 could stall the
-        # watch by staying silent. The (f + 1)-th highest claim lies within the correct ones.
-        return sorted(claims, reverse=True)[self._faults]
+        # watch by staying silent. The (f + 1)-th highest report lies within the correct ones.
+        return sorted(reported, reverse=True)[self._faults]
 
     def is_behind(self, message: messages.ReadResponse | messages.Progress) -> bool:
         """Whether a message refers to a later state than the watch has reached."""
@@ -149,8 +149,8 @@ class WatchQuorum:
             self._place = reported.place
             agreed.append(reported)
         before = self.revision, self.store_id, self.is_in_sync
-        claims = [source.revision for source in self.by_replica.values()]
-        self.revision = max(self.revision, self.agreed_revision(claims))
+        reported = [source.revision for source in self.by_replica.values()]
+        self.revision = max(self.revision, self.agreed_revision(reported))
         self.is_in_sync = self.is_in_sync or self.revision >= self.target
         stores = [source.store_id for source in self.by_replica.values()]
         confirmed = (store for store in stores if self.is_agreed(stores.count(store)))
