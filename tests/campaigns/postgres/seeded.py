@@ -1,7 +1,8 @@
 """The store on a model of PostgreSQL's tables, on simulated hosts, under seeded faults.
 
 `without_loss` runs the whole workload of the service while the database and its clients are paused,
-cut off and restarted. `with_failovers` also loses the end of the log, and checks these promises:
+cut off and restarted. `with_failovers` and `with_cold_copies` also lose the end of the log, and
+check these promises:
 
 exclusion     no two clients rely on the lock at once
 tokens        each holder has a higher token than all earlier ones
@@ -32,7 +33,7 @@ from quorate.store.api import messages
 from quorate.store.transports.postgres import snapshots
 from quorate.store.transports.postgres.entries import decode_entry
 from support.simulator import World, run_seed
-from support.store.transports.postgres.model import ModelServer, Tables, clients_of
+from support.store.transports.postgres.model import FLUSH_S, ModelServer, Tables, clients_of
 from support.system.workload.clients import HOLDERS, Workload
 from support.system.workload.setting import Setting, Violated
 
@@ -149,7 +150,7 @@ class Failovers:
         self._applied: set[bytes] = set()  # as far as the watcher has seen, in any history
         self.watched: set[bytes] = set()
 
-    async def strike(self) -> None:
+    async def strike(self, *, is_cold: bool) -> None:
         world = self._world
         await asyncio.sleep(START_S)
         faults_s = self._setting.until_s - START_S
@@ -157,11 +158,20 @@ class Failovers:
         world.random_faults(["passer-by"], faults_s, ["crash"], 1.0, (0.05,))
         while True:
             standby = self._server.tables.backup()
+            if is_cold:
+                standby = self._server.tables.cold_copy()
+                restart_cleanly(world, self._server)
             # Until it is killed, the old primary goes on serving all clients.
             await asyncio.sleep(world.draw.choice((0.0, 0.05, 0.5, 3.0)))
             if world.now > self._setting.until_s:
                 return
-            if standby.head is not None:
+            if is_cold and world.draw.random() < 0.5:
+                world.counts["clean restarts"] += 1
+            elif standby.head is not None:
+                if is_cold:  # the operator lets a grace period pass, in which nothing is renewed
+                    self._server.flush_s = WAIT_MAX_S
+                    await asyncio.sleep(GRACE_S)
+                    self._server.flush_s = FLUSH_S
                 fail_over(world, self._server, standby)
                 world.counts["failovers"] += 1
             await asyncio.sleep(world.draw.uniform(0.2, 5.0))
@@ -256,7 +266,7 @@ async def _read_keys() -> set[bytes]:
         return {item.key for item in await client.range(prefix="once/")}
 
 
-async def with_failovers(world: World, faults_s: float = 12.0) -> int:
+async def with_failovers(world: World, faults_s: float = 12.0, *, is_cold: bool = False) -> int:
     """Returns how many steps of clients succeeded."""
     setting = _setting(world, faults_s)
     slots = world.draw.choice((8, 40, 2_000))
@@ -272,7 +282,7 @@ async def with_failovers(world: World, faults_s: float = 12.0) -> int:
             world.host("passer-by").restart_s = 0.1
             world.host("passer-by").run(_pass_by, setting)
             await asyncio.gather(
-                clients.strike(),
+                clients.strike(is_cold=is_cold),
                 *(world.host(it).run(setting.repeat, it, step, 0.2) for it, step in steps.items()),
             )
             keys = await world.host("last").run(_read_keys)
@@ -283,10 +293,15 @@ async def with_failovers(world: World, faults_s: float = 12.0) -> int:
     return sum(map(len, setting.successes.values()))
 
 
+async def with_cold_copies(world: World, faults_s: float = 12.0) -> int:
+    """Like `with_failovers`, with clean restarts, and starts from the files of a stopped server."""
+    return await with_failovers(world, faults_s, is_cold=True)
+
+
 def campaign(first: int, end: int) -> dict[str, Any]:
-    """Run these seeds, the odd ones with failovers, and return the results."""
-    scenarios = without_loss, with_failovers
-    return summary(run_seed(scenarios[seed % 2], seed) for seed in range(first, end))
+    """Run these seeds, with each scenario in turn, and return the results."""
+    scenarios = without_loss, with_failovers, with_cold_copies
+    return summary(run_seed(scenarios[seed % 3], seed) for seed in range(first, end))
 
 
 if __name__ == "__main__":

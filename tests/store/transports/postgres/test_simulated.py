@@ -36,7 +36,9 @@ from support.store.transports.postgres.model import ModelServer, Tables
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scenario", [seeded.without_loss, seeded.with_failovers])
+@pytest.mark.parametrize(
+    "scenario", [seeded.without_loss, seeded.with_failovers, seeded.with_cold_copies]
+)
 def test_seeds_keep_all_promises(scenario: Any) -> None:
     for seed in range(2):
         run = run_seed(scenario, seed)
