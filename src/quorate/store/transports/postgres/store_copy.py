@@ -99,7 +99,7 @@ class StoreCopy:
         kind = EntryKind.WRITES if machine.slot % PURGE_SLOTS else EntryKind.PURGE_SESSIONS
         outcomes = machine.apply(Entry(0, 0, row.now_ms, entry.batches, kind, Stamp(machine.slot)))
         if entry.epoch:
-            self.has_stale_id = machine.store_id == former_id
+            self.has_stale_id = entry.action is Action.WRITES and machine.store_id == former_id
         self.chain = row.chain
         self._digests[row.chain] = machine.digest
         if len(self._digests) > DIGESTS_MAX:
