@@ -14,10 +14,13 @@ pytestmark = pytest.mark.external
 
 
 class LikeProactor(asyncio.SelectorEventLoop):
-    def add_reader(self, *_: object) -> None:
-        raise NotImplementedError
+    def add_reader(self, fd: int, *arguments: object) -> None:
+        if fd != self._ssock.fileno():  # a client replaces this reader only in a selector loop
+            raise NotImplementedError
+        super().add_reader(fd, *arguments)
 
-    add_writer = add_reader
+    def add_writer(self, *_: object) -> None:
+        raise NotImplementedError
 
 
 @pytest.mark.slow
