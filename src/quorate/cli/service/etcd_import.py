@@ -35,9 +35,10 @@ def import_command(
 ) -> int:
     """Copy keys from a running etcd, as of a single revision. etcd is not modified.
 
-    Keys with a lease and keys under quorate/ are skipped, because their owners recreate them.
-    Nothing is deleted, so the command is safe to retry. Fences that were used with etcd reject the
-    new store until you move them to it. Their error message says how to do that.
+    Keys with a lease and most keys under quorate/ are skipped, because their owners recreate them.
+    Replicated objects, state machines and proposals are copied, unless a prefix excludes them. The
+    command is safe to retry. Fences that were used with etcd reject the new store until you move
+    them to it. Their error message says how to do that.
 
     Exit codes: 1 if a key is too large or exists with a different value (these keys are listed,
     and all others are copied); 3 if the import was interrupted, possibly after copying some keys.
