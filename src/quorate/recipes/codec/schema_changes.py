@@ -53,8 +53,9 @@ def schema_changes[Class: type](
         removed_fields: Fields that the class no longer has, and whose data may be dropped.
         removed_members: Members of enums ("Plan.GOLD"), values of a `Literal` ("gold") and members
             of unions ("Voucher") that the object no longer uses. Declare them on its own class.
-        former_names: Earlier names of the object's class. They are needed only if the fields have
-            changed too, so that the class looks unrelated. A nested record cannot have them.
+        former_names: Earlier names of the object's class. Opening an object needs them only if the
+            fields have changed too, so that the class looks unrelated. `quorate objects check` and
+            `remove-fields` also find objects by them. A nested record cannot have them.
 
     Returns:
         A decorator that returns the same class.
