@@ -20,7 +20,7 @@ from quorate.store.replication.pbft.execution import NEW_ID_PREFIX
 from quorate.store.transports.pbft.quorum_connection import PbftConnector
 from quorate.store.transports.pbft.store_choice import StoreChoice
 from support.system.liars.forgery import rewrites
-from system.test_pbft_rejoining import claims, replica
+from system.test_pbft_rejoining import misreports, replica
 from system.test_pbft_volumes import on_site, purpose, target_of
 
 
@@ -201,7 +201,7 @@ async def test_a_move_waits_for_the_upgrade_of_a_replica_without_scopes(site: Pb
     site.copy_volumes()
     site.mount(["n4"], Volume.COPY)
     await asyncio.sleep(0.5)
-    claims(site, "n4", scope="")
+    misreports(site, "n4", scope="")
     site.mount(site.names[:3], Volume.COPY)
     await asyncio.sleep(2)
     assert site.label("n1").stage is Stage.COPY

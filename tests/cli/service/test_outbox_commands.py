@@ -16,7 +16,7 @@ from quorate.sql import Outbox, create_outbox
 from quorate.sql.connection import adapt
 from quorate.sql.outbox import relay_connection
 from quorate.sql.outbox.schema import now_ms
-from quorate.sql.outbox.table import NEVER, Claim, MessageTable
+from quorate.sql.outbox.table import NEVER, MessageTable, Reservation
 from support.cli.runner import Quorate
 from support.servers.drivers import DRIVERS
 from support.servers.marks import driver_cases
@@ -34,7 +34,7 @@ def ids(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iter
     with closing(connect(url)) as database:
         create_outbox(database)
         found = {kind: outbox.send(database, HOSTILE, key=HOSTILE) for kind in ("dead", "failed")}
-        found["claimed"] = outbox.send(database, {})
+        found["reserved"] = outbox.send(database, {})
         found["later"] = outbox.send(database, {}, delay=3600)
         found["repeats"] = outbox.send(database, {}, repeat="@yearly", name=HOSTILE)
         Outbox("other").send(database, {})
@@ -42,7 +42,7 @@ def ids(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iter
         table = MessageTable(sql, "mail")
         sql.run(table.postpone(found["dead"], HOSTILE, NEVER))
         sql.run(table.postpone(found["failed"], "busy", now_ms() + 3_600_000))
-        sql.run(table.claim([found["claimed"]], Claim.SHARED))
+        sql.run(table.reserve([found["reserved"]], Reservation.SHARED))
         database.commit()
         yield found
 

@@ -376,7 +376,7 @@ def test_the_error_for_a_timeout_names_the_right_arguments(client: Any) -> None:
 def test_a_method_that_rejects_a_timeout_is_otherwise_unchanged() -> None:
     """The error mentions only parameters that the method has, and a traceback has no new frame."""
 
-    def lock(ttl: float) -> None:
+    def lock(*, ttl: float = 10) -> None:
         raise LookupError
 
     async def wait_until() -> None: ...

@@ -44,6 +44,7 @@ class ScriptedCore:
 
     timeout = 5.0
     timeout_message = "timed out"
+    uses = 0
     time_limit = staticmethod(asyncio.timeout)
     is_connected = True
     closed = False
