@@ -157,9 +157,9 @@ def discard_command(
         # that changes its state concurrently could be missed.
         if await scheduled.drop(id) or await scheduled.cancel(id):
             return _Change(id, True, "discarded")
-        if await messages.drop(id, is_claimed=False):
+        if await messages.drop(id, is_reserved=False):
             return _Change(id, True, "discarded")
-        if await messages.drop(id, is_claimed=True):
+        if await messages.drop(id, is_reserved=True):
             return _Change(id, True, "discarded, but a relay had taken it up and may deliver it")
         return _Change(id, False, f"is not the id or name of a message in outbox {outbox!r}")
 
