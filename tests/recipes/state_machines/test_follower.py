@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import time
 from typing import Any
-from unittest import mock
 
 import msgspec
 import pytest
@@ -21,6 +20,7 @@ from quorate.recipes.state_machines.follower import SLICE_S, MachineFollower, Sa
 from quorate.recipes.state_machines.log import MachineEntry, MachineLog, new_id
 from quorate.store.api.items import Change
 from quorate.store.api.messages import Changes
+from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import (
     back_up,
@@ -704,15 +704,21 @@ async def test_a_directory_replaces_its_entries_with_a_snapshot_at_a_checkpoint(
 
 @on_site
 async def test_the_backoff_grows_during_an_outage_and_starts_over_in_the_next(site: Site) -> None:
-    follower = copy_of(await site.open()).follower
-    for _outage in range(2):
-        with mock.patch.object(follower, "_follow", side_effect=Unavailable("outage")) as follow:
-            follower._watch.fail(Unavailable("outage"))
+    """The copy must read the log again while the store is cut off. Each attempt fails after the
+    client's timeout of 0.05 s, so the backoff, from 0.1 to 2 s, sets the number of requests."""
+    bank = await site.open(client=site.new_client(timeout=0.05))
+    for outage in (1, 2):
+        site.world.partition(["app"], ["n1"])
+        with spy(MachineLog, "read_head") as requests:
+            copy_of(bank).follower.resynchronize()
             await asyncio.sleep(0.5)
-            assert follow.call_count >= 2
+            assert requests.call_count >= 2
             await asyncio.sleep(10)
-            assert follow.call_count < 20  # the first delay alone would allow over 100 attempts
-        await asyncio.sleep(3)
+            assert requests.call_count < 20  # the first delay alone would allow about 80
+        site.world.heal()
+        await deposit(await site.open())
+        await asyncio.sleep(10)
+        assert await bank.read_local(balance) == outage
 
 
 @on_site
