@@ -3,6 +3,7 @@
 import contextlib
 import functools
 import gc
+import itertools
 import operator
 import signal
 import threading
@@ -17,9 +18,7 @@ import pytest
 import quorate
 from quorate.client.blocking.client import loop_of
 from quorate.client.blocking.loop_thread import LoopFuture
-from quorate.recipes.codec.records import RecordConverter
 from quorate.testing import temporary_store
-from support.client.helpers import spy
 from support.interrupts import TimeLimit, interrupt_everywhere
 from support.recipes.bank import Bank
 from support.waiting import HANG_S, wait_until
@@ -186,23 +185,32 @@ class Diary:
 
 @pytest.mark.parametrize("container", [dict, MutableMapping])
 def test_a_local_read_stays_correct_and_cached(client: quorate.Client, container: Any) -> None:
+    """A read that is interrupted at any point, also while it decodes, harms no later read.
+
+    A cached note is the same object in each read. Before each interrupt, another text is written,
+    so that the interrupted read must decode the note again.
+    """
+    seen: list[Note] = []
+
+    def years(diary: Diary) -> list[list[int]]:
+        seen[:] = diary.notes.values()
+        return diary.search()
+
     def search() -> None:
-        assert diary.read_local(Diary.search) == [[1], [9999]]
+        assert diary.read_local(years) == [[1], [9999]]
 
     notes = "notes", container[int, Note], field(default_factory=dict)
     cls = make_dataclass("Notes", [notes], bases=(Diary,))
     with client.replicated(container.__name__, cls) as diary:
         diary.call(Diary.write, "a")
         search()
-        caches = diary._async._handle.copies.get()._thread_reader._shared
-        assert caches.by_name
-        caches.by_name.clear()
-        for _ in interrupt_everywhere(search):
+        diary.call(Diary.write, "b")
+        for letter, _ in zip(itertools.cycle("ab"), interrupt_everywhere(search)):
             search(), search()
-            with spy(RecordConverter, "load") as load:
-                search()
-            assert load.call_count == 0
-            caches.by_name.clear()  # so that decoding is interrupted, too
+            earlier = seen[0]
+            search()
+            assert seen[0] is earlier
+            diary.call(Diary.write, letter)
 
 
 def test_an_interrupt_is_not_retried_after_a_concurrent_write(client: quorate.Client) -> None:

@@ -9,7 +9,6 @@ from quorate import Unavailable, WritesLost
 from quorate.recipes.objects.calls import runner
 from quorate.recipes.objects.offline.journal import CallJournal
 from quorate.recipes.state_machines import snapshotter
-from quorate.recipes.state_machines.follower import MachineFollower
 from quorate.recipes.state_machines.local_copy import LocalCopy
 from quorate.recipes.state_machines.log import MachineLog
 from support.recipes.bank import Bank
@@ -113,19 +112,25 @@ async def test_closing_saves_the_calls_of_others(site: Site) -> None:
 
 @on_site
 async def test_closing_waits_neither_for_the_store_nor_for_the_state(site: Site) -> None:
+    """A tentative call is pending at both closes, and the client's timeout is far above 1 s.
+
+    The first client cannot reach the store. The second is connected, but closes the object before
+    it has loaded its state, and the store takes a minute to respond.
+    """
     await (await online(site)).close()
     bank = offline(site)
     await bank.call_tentative(Bank.deposit, "a", 1)
     await asyncio.wait_for(bank.close(), 1)
 
-    site.intercept_once(MachineFollower, "_resume", delayed(60))
     await site.log.exists()
+    site.world.link("app", "n1").delay(60, 60)
     bank = with_directory(site, site.client)
     read = asyncio.create_task(bank.read(balance))
-    await asyncio.sleep(0.1)
+    await asyncio.sleep(0)
     await asyncio.wait_for(bank.close(), 1)
     with pytest.raises(Unavailable, match="closed"):
         await read
+    site.world.heal()
 
 
 @on_site
