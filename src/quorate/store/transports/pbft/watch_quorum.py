@@ -149,8 +149,8 @@ class WatchQuorum:
             self._place = reported.place
             agreed.append(reported)
         before = self.revision, self.store_id, self.is_in_sync
-        reported = [source.revision for source in self.by_replica.values()]
-        self.revision = max(self.revision, self.agreed_revision(reported))
+        revisions = [source.revision for source in self.by_replica.values()]
+        self.revision = max(self.revision, self.agreed_revision(revisions))
         self.is_in_sync = self.is_in_sync or self.revision >= self.target
         stores = [source.store_id for source in self.by_replica.values()]
         confirmed = (store for store in stores if self.is_agreed(stores.count(store)))
