@@ -28,6 +28,8 @@ from support.waiting import HANG_S, StillFalse, wait_until
 
 THINK_S = 0.4
 TIMEOUT_S = 10.0
+LOCK_TTL_S = 2 * GRACE_S
+"""It stays short if a control lengthens the grace period, because a lost release lasts as long."""
 RECENT_FACTS = 50
 ACTIVITIES = "holder", "writer", "reader", "sender", "teller", "auditor"
 TABLES = "CREATE TABLE transfers (id text PRIMARY KEY)"
@@ -275,7 +277,7 @@ class Programs:
 
     def _hold(self, client: quorate.Client, route: str, _: int) -> None:
         with contextlib.closing(Ledger(self._ledger.path)) as ledger:
-            hold_once(ledger, client, route, 2 * GRACE_S)
+            hold_once(ledger, client, route, LOCK_TTL_S)
 
     def _write(self, client: quorate.Client, tally: Any, route: str, number: int) -> None:
         with self.history.doing(f"stale key {route}", number):
