@@ -92,6 +92,18 @@ def test_sql_compares_the_keys_of_0_2_0_and_stores_rows_for_it(client, postgres_
         assert old_row in rows or (unknown.id in rows and name not in OTHER_REQUESTS)
 
 
+def test_the_typed_keys_of_0_3_0_stop_a_repetition(client, postgres_server):
+    """The object's keys and the table's rows are those that 0.3.0 has stored for each request."""
+    recording, database = recorded("0.3.0", "keys.json"), postgres_server.create_database()
+    for key, value in recording["object"].items():
+        client.put(key, bytes.fromhex(value))
+    call_sql(client, database.url(), "", {})  # creates the tables
+    database.sql(*(f"INSERT INTO quorate_keys VALUES ('{id}', 0)" for id in recording["rows"]))
+    for calls, outcomes in (requests(), REPEATED), (OTHER_REQUESTS, REJECTED):
+        assert call_object(client, "old ", calls) == outcomes
+        assert call_sql(client, database.url(), "old ", calls) == outcomes
+
+
 @pytest.mark.nightly
 def test_two_releases_repeat_each_others_calls(cluster, postgres_server):
     old, database = (

@@ -2,7 +2,7 @@
 
 `python -m support.compatibility.keyed_calls STORE DATABASE PREFIX` makes each request with a key
 that has this prefix, and prints the outcomes. A further argument names a file, in which the program
-records what it has stored. `tests/compatibility/0.2.0/keys.json` is that of commit d0d4e5fb.
+records what it has stored. Each version since 0.2.0 has such a `keys.json`.
 """
 
 import json
