@@ -346,3 +346,23 @@ def test_keep_leaves_the_backups_of_the_store_from_which_this_one_was_restored(
     ):
         assert quorate(*command, "--endpoints", staging)[0] == 0
     assert (first.exists(), second.exists()) == (True, False)
+
+
+@pytest.mark.parametrize("is_in_file", [False, True])
+def test_a_restore_without_a_destination_goes_to_the_database_of_the_environment(
+    quorate: Quorate,
+    database: Database,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    is_in_file: bool,
+) -> None:
+    """After a restore to the default folder, the programs would create an empty store."""
+    monkeypatch.chdir(tmp_path)
+    if is_in_file:
+        Path("connection").write_text(role_url(database))
+        monkeypatch.setenv("QUORATE", "./connection")
+    assert quorate("put", "stock", "500", "--endpoints", "./old")[0] == 0
+    assert quorate("backup", "saved", "--endpoints", "./old")[0] == 0
+    assert quorate("restore", "saved")[0] == 0
+    assert quorate("get", "stock")[1].strip() == "500"
+    assert quorate("restore", "saved")[0] == BAD_ARGUMENTS

@@ -326,3 +326,44 @@ def test_pytest_leaves_the_real_default_store_alone(root: Path) -> None:
         subprocess.run(command, env=environment, check=True)
         assert real.get("stock").value == b"500"
     assert not list(root.glob("home/quorate-*"))
+
+
+@pytest.mark.slow
+def test_a_restore_without_a_destination_creates_only_the_store_that_programs_would_use(
+    root: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """A cluster, a missing connection file and an empty variable are not places for a store."""
+    backup = str(root / "monday.backup")
+    with Client(root / "old", timeout=HANG_S) as client:
+        client.put("stock", "500")
+        assert cli.run(["backup", backup, "--endpoints", str(root / "old")]) == 0
+
+    remedies = {"127.0.0.1:1": "quorate init", "./connection": "copy the file", "": "unset it"}
+    for value, remedy in remedies.items():
+        monkeypatch.setenv("QUORATE", value)
+        assert cli.run(["restore", backup]) == cli.BAD_ARGUMENTS
+        assert remedy in " ".join(capsys.readouterr().err.split())
+    monkeypatch.setenv("QUORATE", str(root / "new"))
+    assert cli.run(["restore", backup, "--embedded"]) == cli.BAD_ARGUMENTS
+    assert "hosts" in capsys.readouterr().err
+
+    assert cli.run(["restore", backup, str(root / "rehearsal")]) == 0
+    assert not (root / "new").exists()
+    assert cli.run(["restore", backup]) == 0
+    capsys.readouterr()
+    assert cli.run(["get", "stock", "--timeout", str(HANG_S)]) == 0
+    assert capsys.readouterr().out.strip() == "500"
+    assert not os.listdir()
+
+
+def test_a_restore_rejects_the_default_folder_where_a_program_would(
+    root: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Cron starts the command in the home directory. It fails before it looks for the backup."""
+    monkeypatch.chdir(root / "home")
+    monkeypatch.delenv(default_folder.TEST_FOLDER_VARIABLE, raising=False)
+    command = [sys.executable, "-m", "quorate", "restore", "missing.backup"]
+    ran = subprocess.run(
+        command, stdin=subprocess.DEVNULL, capture_output=True, text=True, start_new_session=True
+    )
+    assert "QUORATE is not set" in ran.stderr

@@ -41,11 +41,13 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.messages import RaiseTokens
 from quorate.store.config.addresses import URL, redact
 from quorate.store.config.connection_string import ConnectionString
-from quorate.store.config.default_folder import default_folder
+from quorate.store.config.default_folder import check_default_folder, default_folder
 from quorate.store.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
 from quorate.store.config.location import split_endpoints
 from quorate.store.state.backup_file import BackupInfo, read_backup, source_of
 from quorate.store.transports.kinds import find_target
+from quorate.store.transports.native.folder import Folder
+from quorate.store.transports.postgres.target import PostgresDatabase
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
 DATED_PATTERN = "quorate-????????T??????Z.backup"
@@ -184,7 +186,8 @@ def restore_command(
             metavar="FOLDER|URL",
             help="The directory of `quorate init`, a new folder, or the URL of a PostgreSQL "
             "database. Use env:VARIABLE to read the URL from the environment, which keeps the "
-            "password out of the process list. Default: the project's .quorate.",
+            "password out of the process list. Default: the folder or database that $QUORATE "
+            "names, or else the project's .quorate.",
         ),
     ] = None,
     hosts: Annotated[
@@ -246,7 +249,10 @@ def restore_command(
     protocol = protocol_named(protocol)
     if directory is not None and not embedded:
         raise UsageError("--dir requires --embedded; otherwise, pass the folder as an argument")
-    destination = default_folder() if destination is None else destination
+    if destination is None:
+        if embedded:
+            raise UsageError("--embedded requires the hosts; list them after the backup file")
+        destination = _default_destination()
     folder = Path(destination)
     if not hosts and not embedded and (folder / CLUSTER_FILE).exists():
         if insecure or protocol != "multi_paxos":
@@ -275,6 +281,24 @@ def restore_command(
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
     _print_restored(folder, info)
+
+
+def _default_destination() -> str:
+    """Return the argument for the store that programs use here, or raise UsageError."""
+    # After a restore to any other place, the programs would find no store, and create an empty one.
+    if "QUORATE" not in os.environ:
+        check_default_folder()
+        return default_folder()
+    target = find_target(None)
+    if isinstance(target, PostgresDatabase):
+        return "env:QUORATE"
+    if isinstance(target, Folder):
+        target.check_client()
+        return target.path
+    raise UsageError(
+        f"QUORATE names the cluster {target.name}, so pass a destination: `quorate restore FILE "
+        "DIRECTORY` with the directory of `quorate init`, or see `quorate restore --help`"
+    )
 
 
 def _restore_same_cluster(
