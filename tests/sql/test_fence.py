@@ -4,10 +4,12 @@ import sqlite3
 import threading
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
-from quorate import ForeignToken
+from quorate import ForeignToken, fence_file, fence_headers
+from quorate.errors import InvalidType
 from quorate.sql.fence import create_fence, fence
 from quorate.store.api.errors import Fenced
 from support.client.helpers import Held
@@ -106,3 +108,15 @@ def test_a_fence_keeps_the_lineage_that_came_first(database: sqlite3.Connection)
     for lineage in 10, 30:
         with pytest.raises(ForeignToken):
             fence(database, Held(7, lineage=lineage))
+
+
+@pytest.mark.parametrize("wrong", [7, "invoices", None])
+def test_each_fence_asks_for_the_lock_instead_of_its_token_or_name(
+    database: sqlite3.Connection, tmp_path: Path, wrong: Any
+) -> None:
+    with pytest.raises(InvalidType, match="pass the lock itself"):
+        fence(database, wrong)
+    with pytest.raises(InvalidType, match="pass the lock itself"):
+        fence_headers(wrong)
+    with pytest.raises(InvalidType, match="pass the lock itself"), fence_file(tmp_path, wrong):
+        pass

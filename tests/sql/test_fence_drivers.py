@@ -245,3 +245,15 @@ def test_readers_do_not_wait_for_each_other(name: str, request: pytest.FixtureRe
     with ThreadPoolExecutor(WORKERS) as pool:
         list(pool.map(run, [partial(work, token) for token in (2, 3, 3, 4)]))
     assert run(posted) == [1, 2, 3, 3, 4]
+
+
+@pytest.mark.parametrize("name", driver_cases(DRIVERS))
+def test_a_missing_table_is_reported_with_its_remedy(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    with pytest.raises(UsageError, match=r"quorate_fence.*create_fence\(\)"):
+        run(partial(post, Held(5)))
+    run(prepare)
+    run(partial(post, Held(5)))
+    assert run(posted) == [5]

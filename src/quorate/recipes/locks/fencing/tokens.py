@@ -5,6 +5,7 @@ import re
 from typing import NamedTuple, Protocol
 from urllib.parse import quote
 
+from quorate.errors import InvalidType
 from quorate.store.api.errors import Fenced, ForeignToken
 from quorate.store.api.values import qualified_name
 
@@ -112,7 +113,12 @@ def is_reader(lock: Fenceable) -> bool:
 
 
 def require_token(lock: Fenceable) -> None:
-    """Raise Fenced if a lock has no token."""
+    """Raise Fenced if a lock has no token, and InvalidType if it is not a lock."""
+    if not hasattr(lock, "token"):
+        raise InvalidType(
+            f"lock must be a lock or a job's run, got {type(lock).__name__}; pass the lock itself, "
+            "not its token or its name"
+        )
     if lock.token <= 0:
         raise Fenced(f"lock {lock.name!r} is not held")
 
