@@ -399,7 +399,7 @@ def test_only_a_new_object_runs_the_constructor(migrations: list[Any]) -> None:
 
 def merge_of(stored: Any, own: Any) -> SchemaMerge:
     schema = decode_schema(SharedObject(holding(stored)).contents()["$schema"]).types
-    return SchemaMerge(schema, SchemaResolver("shop", definition_of(holding(own)))._description)
+    return SchemaMerge(schema, SchemaResolver("shop", definition_of(holding(own))).description)
 
 
 @pytest.mark.parametrize(

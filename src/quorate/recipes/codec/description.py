@@ -28,6 +28,7 @@ class Description:
         schema: The schema.
         classes: The converter of each class, by its id.
         unions: For each class in a union that writes `$type`, that union.
+        renamed: The current name of each renamed field, by its class's name and its stored name.
     """
 
     def __init__(
@@ -41,6 +42,7 @@ class Description:
         )
         self.classes: dict[str, Fields] = {}
         self.unions: dict[ClassRef, Union] = {}
+        self.renamed = {(name, old): new for old, new in changes.renamed_fields.items()}
         self._ids: dict[Fields, str] = {}
         for field in sorted(codecs):
             self.schema.fields[field] = self._type(codecs[field].converter, [])
@@ -94,6 +96,8 @@ class Description:
         class_id = self._ids[converter] = self.schema.add_class(described)
         self.classes[class_id] = converter
         for name, field in converter.fields.items():
+            if converter.attributes[name] != name:
+                self.renamed[converter.stored_name, name] = converter.attributes[name]
             described.fields[name] = schema.ClassField(
                 self._type(field, []),
                 default=converter.constant_default(name),

@@ -272,3 +272,47 @@ async def test_a_read_migrates_a_private_copy_once_for_each_state(site: Site) ->
     assert (await anext(changes)).state.cents == {"a": 201}
     await new.call(Ledger.add, 1)
     assert (await anext(changes)).items == {"cents": {"a": 202}}
+
+
+def inventories(is_nested: bool, **renamed_fields: str) -> list[type]:
+    """Return two releases. The second renames `items` to `stock`, and adds `city`."""
+    new = record("Inventory", stock=(int, 0), city=(str, ""))
+    quorate.schema_changes(renamed_fields=renamed_fields)(new)
+    kinds = [record("Inventory", items=(int, 3)), new]
+    return [shop(kind, kind()) if is_nested else kind for kind in kinds]
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_an_undeclared_rename_names_each_field_that_may_be_the_new_one(is_nested: bool) -> None:
+    with pytest.raises(quorate.SchemaMismatch, match=r"Inventory.city or Inventory.stock is newer"):
+        SharedObject(*inventories(is_nested))
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_a_former_name_that_is_not_stored_is_pointed_out_in_a_conflict(is_nested: bool) -> None:
+    """Without a conflict, the declaration is fine: the object may never have had that field."""
+    old, mistyped = inventories(is_nested, itmes="stock")
+    with pytest.raises(quorate.SchemaMismatch, match=r"stock is newer.*'itmes'.* not stored"):
+        SharedObject(old, mistyped)
+    empty = record("Inventory", city=(str, ""))
+    assert SharedObject(shop(empty, empty()) if is_nested else empty, mistyped).contents()
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_a_migration_that_uses_a_new_name_is_told_the_stored_one(is_nested: bool) -> None:
+    def copying(source: str, target: str) -> type:
+        def double(data: dict[str, Any]) -> None:
+            fields = data["value"] if is_nested else data
+            fields[target] = 2 * fields[source]
+
+        return migrated(new, double)
+
+    old, new = inventories(is_nested, items="stock")
+    shared = SharedObject(old)
+    for source, kind in ("stock", KeyError), ("items", UsageError):
+        with pytest.raises(kind, match=r"see Inventory.stock under its stored name, 'items'"):
+            shared.call(copying(source, "stock"))
+    with pytest.raises(KeyError, match="only the fields of those releases"):
+        shared.call(copying("city", "items"))
+    right = copying("items", "items")
+    assert shared.read(right, lambda it: (it.value if is_nested else it).stock) == 6

@@ -59,6 +59,9 @@ class SchemaResolver:
         name: The name of the object.
         definition: The class.
         on_comparison: Gets the result of each comparison, also if the class does not fit.
+
+    Attributes:
+        description: The annotations of the class.
     """
 
     def __init__(
@@ -73,7 +76,7 @@ class SchemaResolver:
         self._class_names = definition.class_names
         self._migrations = [migration.__name__ for migration in definition.changes.migrations]
         codecs = {name: field.codec for name, field in definition.stored_fields.items()}
-        self._description = Description(definition.name, codecs, definition.changes)
+        self.description = Description(definition.name, codecs, definition.changes)
         self._known: dict[bytes | None, ResolvedSchema] = {}
 
     def resolve(self, json: bytes | None) -> ResolvedSchema | None:
@@ -141,7 +144,7 @@ class SchemaResolver:
         return len(stored.migrations) < len(self._migrations)
 
     def _merge(self, stored: StoredSchema, *, is_new: bool) -> ResolvedSchema:
-        merge = SchemaMerge(stored.types, self._description)
+        merge = SchemaMerge(stored.types, self.description)
         conflicts = [*merge.conflicts, *merge.possible_renames()]
         if not is_new:
             conflicts += self._missing_defaults(stored.types)
