@@ -186,6 +186,24 @@ def test_only_one_of_two_processes_appends_a_resumption(server: Postgres) -> Non
     on_table(url, check)
 
 
+def test_a_connection_resumes_only_the_run_of_the_server_that_it_has_read(server: Postgres) -> None:
+    """Behind a pooler, a paused process could otherwise give a copy of the stopped server an id
+    from the time of the original's start, and so the tokens that the original has issued."""
+    url = url_of(server.create_role_database())
+    take_token(url)
+    server.restart_cleanly()
+
+    async def check(table: SqlTable) -> None:
+        head = (await table.exchange(None)).head
+        resumption = Append(b"entry", head.epoch, head.epoch)
+        table._run -= 1  # as if the server had started since
+        for is_intact in False, True:  # the exchange reads the present run
+            await table.resume(resumption, head.chain)
+            assert (await table.exchange(None)).head.is_intact == is_intact
+
+    on_table(url, check)
+
+
 def test_a_standby_that_is_started_without_a_promotion_has_a_grace_period(server: Postgres) -> None:
     """It was made from the files of the stopped primary, so it has that primary's statistics."""
     url = url_of(server.create_role_database())
