@@ -205,6 +205,38 @@ async def test_a_copy_of_the_stopped_server_ends_only_what_has_seen_its_original
             await witness.put("follows a lost write", store_id=first_id)
 
 
+@pytest.mark.parametrize("restarts_after", [0, 1])
+@pytest.mark.parametrize("is_lost", [False, True])
+@simulate(seeds=1)
+async def test_a_saved_id_passes_only_until_the_next_failover(
+    world: World, is_lost: bool, restarts_after: int
+) -> None:
+    """A program saves the id, and the revision of a write that names it after a clean restart.
+
+    A failover loses that write, and another one gets its revision. The program's next process has
+    seen none of this, so only the id can tell it that the saved revision means something else now.
+    """
+    with database(world) as server:
+        (first,) = await started(world, "first")
+        await first.put("x")
+        store_id = (await first(first.client.info)).store_id
+        restart_cleanly(world, server)
+        await first.put("x")
+        standby = server.tables.backup()
+        await first.put("saved", store_id=store_id)
+        first.host.pause()
+        if is_lost:
+            fail_over(world, server, standby)
+        (other,) = await started(world, "other")
+        for _ in range(restarts_after):
+            restart_cleanly(world, server)
+        await other.put("other")
+
+        (second,) = await started(world, "second")
+        with pytest.raises(WrongStore) if is_lost else contextlib.nullcontext():
+            await second.put("follows the saved write", store_id=store_id)
+
+
 @pytest.mark.parametrize("is_clean", [True, False])
 @simulate(seeds=1)
 async def test_a_member_misses_no_message_of_a_clean_restart(world: World, is_clean: bool) -> None:

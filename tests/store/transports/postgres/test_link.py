@@ -168,3 +168,10 @@ async def test_a_loss_is_reported_over_the_next_link_if_the_first_one_closes(wor
     assert notice.reject_if_due(query, asyncio.Event(), responses.append)
     await asyncio.sleep(0.01)
     assert [response.code for response in responses] == [Code.WRITES_LOST]
+
+
+def test_an_id_is_not_continued_across_a_gap_in_the_lists() -> None:
+    """Restarts lead from 1 to 2 and from 3 to 4. A full store has failed to list 3 as complete."""
+    terms = TERMS._replace(store_id=4, complete_ids=frozenset({1}), restart_ids=frozenset({2, 4}))
+    assert terms.continued_ids() == set()
+    assert terms._replace(complete_ids=frozenset({1, 3})).continued_ids() == {3}

@@ -20,8 +20,9 @@ After a clean restart, the log continues in its epoch, with a *resumption*: an o
 raises the tokens. The server may have started from a copy of its disk, whose original has gone on
 to issue tokens. But the original then did that under a later id, so the id that ended with the
 shutdown is *complete*: each copy has all that was written under it. **A request that names a
-complete id is served under the present one, unless its client has since been shown writes that may
-be lost.** So fences, groups and watches continue; see `link`.
+former id is served under the present one if only clean restarts have happened since.** So fences,
+groups and watches continue; see `link`. A process that has seen the original go on ends that with
+an epoch change.
 
 All of this assumes that the old primary has stopped before the new one is used.
 """

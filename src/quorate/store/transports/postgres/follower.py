@@ -14,6 +14,7 @@ import logging
 import math
 from collections import deque
 from collections.abc import Callable, Iterator
+from itertools import pairwise
 from typing import Any, NamedTuple, Protocol
 
 import msgspec
@@ -93,6 +94,18 @@ class LinkTerms(NamedTuple):
     def continues(self, former: LinkTerms) -> bool:
         """Return whether the log has all that was appended under earlier terms."""
         return self.epoch == former.epoch or former.store_id in self.complete_ids
+
+    def continued_ids(self) -> frozenset[int]:
+        """Return the former ids from which only clean restarts have led to the present one."""
+        # A program saves id 1, and then revision 90 of a write that was served under id 2. A
+        # failover gives that revision to another write. Id 1 is still complete, but must not pass.
+        ids = sorted({self.store_id, *self.complete_ids, *self.restart_ids}, reverse=True)
+        continued = set()
+        for later, former in pairwise(ids):
+            if later not in self.restart_ids or former not in self.complete_ids:
+                break
+            continued.add(former)
+        return frozenset(continued)
 
 
 class FollowerClient(Requester, Protocol):
