@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import threading
+import traceback
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -82,7 +83,7 @@ def test_a_call_that_a_close_interrupts_is_not_reported_as_failed(
 
     async def flush_slowly(journal: CallJournal) -> None:
         await flush(journal)
-        if asyncio.current_task().get_coro().__name__ == method:
+        if any(frame.name == method for frame in traceback.extract_stack()):
             is_waiting.set()
             await asyncio.Event().wait()
 
