@@ -52,7 +52,7 @@ def create_users() -> None:
             shell(f"install -d -m 700 -o {uid} -g {uid} {host}/{name}")
 
     # Python or the clone may be in a private home. Cover that, and mount only those two again.
-    needed = sorted({Path(sys.base_prefix).resolve(), ROOT})
+    needed = sorted({Path(sys.base_prefix), Path(sys.base_prefix).resolve(), ROOT})
     for number, path in enumerate(needed):
         shell(f"mkdir /run/{number} && mount --bind {path} /run/{number}")
     for number, path in enumerate(needed):
@@ -165,6 +165,7 @@ class Campaign:
             "QUORATE": self._string,
         }
         log = Path(f"{len(self._programs)}-{user}-{host}.log")
+        log.touch(0o600)  # `quorate init` prints no secret into a file that others can read
         process = Process(["ip", "netns", "exec", host, "sh", "-c", script], log, env=environment)
         process.start()
         self._programs.append(process)

@@ -317,7 +317,7 @@ def main() -> None:
                 print(name, file=sys.stderr)
                 step(deployment)
                 check_undisturbed(deployment.history())
-                assert deployment.findings() == {"quota_lowered"}
+                assert (findings := deployment.findings()) == {"quota_lowered"}, findings
             print("a restore from a backup", file=sys.stderr)
             restore_backup(deployment)
             print("a store that fills the memory, which takes minutes", file=sys.stderr)
