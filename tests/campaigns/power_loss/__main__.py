@@ -139,11 +139,14 @@ def run_cuts(
         store = Store(Path(root), kind, file_system, is_control=is_control)
         stack.callback(store.remove)
         contents = store.start(random.random())
-        last_token = 0
+        last_token, in_doubt = 0, {}
         for _ in range(cuts):
             store.wait_for_events(random.randrange(EVENTS_MAX))
-            ledger = Ledger(contents, store.cut_power(), waits_for_releases=store.is_cluster)
+            ledger = Ledger(
+                contents, store.cut_power(), waits_for_releases=store.is_cluster, in_doubt=in_doubt
+            )
             contents = store.start(random.random())
+            in_doubt = ledger.in_doubt(contents)
             totals.update(
                 cuts=1,
                 writes=ledger.writes,

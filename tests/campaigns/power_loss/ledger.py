@@ -39,15 +39,23 @@ class Ledger:
 
     `waits_for_releases` is true of a cluster. A folder may lose a release that has returned, but
     only if no write has both begun after it and returned; see docs/explanation/guarantees.md.
+
+    `in_doubt` has the writes that an earlier cut has interrupted. Such a write may still take
+    effect after the restart, as when PBFT orders a batch again that it had only prepared.
     """
 
     def __init__(
-        self, before: Contents, events: Iterable[Event], *, waits_for_releases: bool
+        self,
+        before: Contents,
+        events: Iterable[Event],
+        *,
+        waits_for_releases: bool,
+        in_doubt: dict[str, int] | None = None,
     ) -> None:
         self.writes = 0
         self.tokens: list[int] = []
         self._written = dict(before.versions)
-        self._attempted = dict(before.versions)
+        self._attempted = before.versions | (in_doubt or {})
         self._holds: dict[str, list[int]] = {}  # the tokens of each lock, in order
         self._releasing: set[int] = set()
         self._released_at: dict[int, int] = {}  # the position of the event, by token
@@ -74,6 +82,11 @@ class Ledger:
                 self._releasing.add(event.number)
             case Step.RELEASED:
                 self._released_at[event.number] = position
+
+    def in_doubt(self, after: Contents) -> dict[str, int]:
+        """Return the version of each write that was begun, and has not taken effect so far."""
+        attempts = self._attempted.items()
+        return {key: version for key, version in attempts if version > after.versions.get(key, 0)}
 
     def violations(self, after: Contents) -> Iterator[str]:
         """Describe each difference that no guarantee allows."""
