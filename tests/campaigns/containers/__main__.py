@@ -209,6 +209,7 @@ for _ in range({PROBES}):
 """
     deployment.python("-", stdin=probe)
     deployment.run("docker kill flood; docker update --cpu-quota -1 deploy-n3-1")
+    wait_until(lambda: "slow_link" not in deployment.findings())  # n3 was rightly reported
 
 
 def stop_while_starting(deployment: Deployment) -> None:
