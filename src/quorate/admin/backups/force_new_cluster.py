@@ -2,6 +2,7 @@
 
 The data directories are only read. Each log is copied, and the copy is recovered as a restarting
 replica would recover it. The result can lack acknowledged writes that only the lost disks had.
+Only a few fields of a log are decoded, so this also reads logs on which a replica does not start.
 """
 
 import contextlib
@@ -33,6 +34,8 @@ from quorate.store.replication.snapshots import FETCHING_FILE, SnapshotStore, sn
 from quorate.store.state.log_entry import decode_entry
 from quorate.store.state.state_machine import StateMachine, decode_chunk, decode_header
 
+_FIELDS = "votes", "snapshot", "timeline"
+"""The fields of a replica that hold its data, and say which store that is."""
 _NOT_ZERO = re.compile(rb"[^\0]")
 
 
@@ -224,7 +227,7 @@ def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseExcepti
         )
     damage = None
     try:
-        wal = Wal(copy, cluster=header.cluster, initial=initial)
+        wal = Wal(copy, cluster=header.cluster, initial=initial, fields=_FIELDS)
     except DataLost as error:
         replica = _replay_damaged(logs[-1], initial)
         damage = error.__cause__ or error
@@ -237,7 +240,7 @@ def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseExcepti
 
 def _replay_damaged(log: Path, initial: Replica) -> Actor:
     """Return the replica's state, from every record that can be read from a damaged log."""
-    image = Image(initial)
+    image = Image(initial, _FIELDS)
     for body in _intact_records(log):
         image.apply(body)
     return image.restore()
