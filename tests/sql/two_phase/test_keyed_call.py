@@ -61,6 +61,22 @@ def test_a_key_compares_the_data_that_the_sender_chose(accounts: Accounts, pay: 
     assert accounts.moved() == (1, 1)
 
 
+class Money:
+    def __init__(self, cents):
+        self.cents = cents
+
+    def __eq__(self, other):
+        return self.cents == other.cents
+
+
+def test_a_key_compares_a_class_that_defines_equality(accounts, pay):
+    """Without the plain digests, the payment of 30 would be reported as done."""
+    assert [pay(Money(20), Session()), pay(Money(20), Session())] == ["paid", None]
+    with pytest.raises(InvalidValue, match="other arguments"):
+        pay(Money(30))
+    assert accounts.moved() == (1, 1)
+
+
 def test_a_coroutine_is_checked_too(accounts: Accounts, coordinator: Coordinator) -> None:
     import psycopg
 
@@ -169,7 +185,12 @@ def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
         "k1.59f7338dafe38a62a73658832481087122572335",
         "k1.59f7338dafe38a62a73658832482186634200111",
     ]
-    assert all(map(is_key_id, id_of(20)))
+    assert [id[-13:] for id in id_of(Money(20))] == [
+        "0000000000000",
+        "1503227829529",
+        "2776242312470",
+    ]
+    assert all(map(is_key_id, id_of(20) + id_of(Money(20))))
 
 
 def test_arguments_that_cannot_be_compared_match_all_others() -> None:

@@ -18,7 +18,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
-from types import MappingProxyType, NoneType, SimpleNamespace
+from types import MappingProxyType, NoneType
 from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
@@ -55,13 +55,9 @@ class _Form(enum.Enum):
     """What the text of a value includes."""
 
     UNTYPED = enum.auto()  # all data, without the names of classes
-    STRICT = enum.auto()  # the same, but it rejects values that objects and SQL describe otherwise
     WHOLE = enum.auto()  # all data, with the names of classes
     CHOSEN = enum.auto()  # the same, without what the records have made for themselves
     MIXED = enum.auto()  # the same, inside a field that the sender or its record may have filled
-
-
-_UNTYPED = _Form.UNTYPED, _Form.STRICT
 
 
 class Digest(NamedTuple):
@@ -71,8 +67,7 @@ class Digest(NamedTuple):
         untyped: The only digest that Quorate 0.2.0 stores and compares.
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
-            A third omits the fields that a hook may have filled, if there are any.
-        plain: The same digests with the instances of plain classes, if there are any.
+        plain: The same digests with the instances of other classes that define `==`, if any.
     """
 
     untyped: int = UNKNOWN
@@ -88,22 +83,15 @@ class Digest(NamedTuple):
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
 
 
-def digest_of(bound: inspect.BoundArguments, *, is_for_sql: bool = False) -> Digest:
-    """Return the digest of the arguments of a command, or of a function that retries SQL.
-
-    Such a function is also given the context of its request, which differs with each retry. So
-    `is_for_sql` leaves out the instances of plain classes.
-    """
+def digest_of(bound: inspect.BoundArguments) -> Digest:
+    """Return the digest of the arguments of a command, or of a function that retries SQL."""
     arguments, digest = _Arguments(bound), Digest()
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
-        typed = arguments.typed_digests()
-        digest = Digest(UNKNOWN, typed)
-        if arguments.has_other_objects and not is_for_sql:
-            plain = _Arguments(bound, with_plain=True).typed_digests()
-            digest = Digest(UNKNOWN, typed, () if plain == typed else plain)
-        if len(typed) == 1:  # otherwise the untyped digest includes an id that a retry makes again
-            form = _Form.UNTYPED if is_for_sql else _Form.STRICT
-            digest = digest._replace(untyped=arguments.digest(form))
+        digest = Digest(typed=arguments.typed_digests())
+        if arguments.has_plain:
+            return digest._replace(plain=_Arguments(bound, with_plain=True).typed_digests())
+        if len(digest.typed) == 1:  # otherwise the untyped one includes an id that a retry makes
+            return digest._replace(untyped=arguments.digest(_Form.UNTYPED))
     return digest
 
 
@@ -112,9 +100,9 @@ class _Field(NamedTuple):
 
     name: str
     default: object
-    is_made: bool  # the record fills it, unless the sender does
-    may_be_filled: bool  # its default is empty, and the class has a hook
     is_assigned: bool  # the sender may leave it empty, and the code of its class assigns it
+    is_made: bool = False  # the record fills it, unless the sender does
+    may_be_filled: bool = False  # its default is empty, and the class has a hook
 
 
 class _Arguments:
@@ -128,15 +116,11 @@ class _Arguments:
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
         self._with_plain = with_plain
-        self._has_assigned = self._omits_assigned = self.has_other_objects = False
+        self.has_plain = False
 
     def typed_digests(self) -> tuple[int, ...]:
         """Return the digests of which a retry has at least one."""
-        digests = [self.digest(_Form.CHOSEN), self.digest(_Form.WHOLE)]
-        if self._has_assigned:
-            self._omits_assigned = True
-            digests.append(self.digest(_Form.CHOSEN))
-        return tuple(dict.fromkeys(digests))
+        return tuple(dict.fromkeys(map(self.digest, (_Form.CHOSEN, _Form.WHOLE))))
 
     def digest(self, form: _Form) -> int:
         """Return the digest of the arguments in one form."""
@@ -181,11 +165,11 @@ class _Arguments:
         # The first call changes a row of SQLAlchemy, and to read it may begin a transaction.
         if is_record(cls) and not hasattr(cls, "_sa_class_manager"):
             return _name(cls, form) + self._fields(self._parts(value, form))
-        if not isinstance(value, _BASIC_CONTAINERS if form in _UNTYPED else _CONTAINERS):
-            if form is _Form.STRICT:
-                raise InvalidType(cls.__name__)
-            self.has_other_objects = True
-            if self._with_plain and _is_data(value, set()):
+        if form is _Form.UNTYPED and not isinstance(value, _BASIC_CONTAINERS):
+            raise InvalidType("0.2.0 describes this value differently in objects and in SQL")
+        if not isinstance(value, _CONTAINERS):
+            self.has_plain |= (is_data := _is_data(value, set()))
+            if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
             return "None"  # such as a session or a web request, which differs with each retry
         if isinstance(value, set | frozenset):
@@ -198,29 +182,21 @@ class _Arguments:
 
     def _parts(self, record: Any, form: _Form) -> Iterator[tuple[str, object, object, _Form]]:
         """Yield the name, value, default and form of each field that counts in this form."""
-        cls: Any = type(record)
         given = ()
-        if is_pydantic_model(cls):
+        if is_pydantic_model(type(record)):
             given = record.model_fields_set
-            if record.model_extra and form not in _UNTYPED:
+            if record.model_extra and form is not _Form.UNTYPED:
                 yield "", record.model_extra, _ABSENT, form
-        elif form in _UNTYPED and hasattr(cls, "__pydantic_fields__"):
+        elif form is _Form.UNTYPED and hasattr(record, "__pydantic_fields__"):
             raise InvalidType("0.2.0 does not know the defaults of pydantic's dataclasses")
-        for field in _record_fields(cls) if is_record(cls) else _plain_fields(record):
-            name, default, value = field.name, field.default, getattr(record, field.name, _ABSENT)
-            may_be_id = not (
-                isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or is_record(type(value))
-            )
-            self._has_assigned |= field.is_assigned
-            if form not in (_Form.CHOSEN, _Form.MIXED):
+        for name, default, is_assigned, is_made, may_be_filled in _fields_of(record):
+            value = getattr(record, name, _ABSENT)
+            if form in (_Form.UNTYPED, _Form.WHOLE):
                 yield name, value, default, form
-            elif field.is_assigned and self._omits_assigned:
-                if not may_be_id:
-                    yield name, value, default, _Form.MIXED
-            elif name in given or not field.is_made:
-                yield name, value, default, _Form.MIXED if field.may_be_filled else form
-            elif not may_be_id:  # as a whole, this is neither an id nor a time
-                yield name, value, default, _Form.MIXED
+            elif not is_assigned and (name in given or not is_made):
+                yield name, value, default, _Form.MIXED if may_be_filled else form
+            elif isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or is_record(type(value)):
+                yield name, value, default, _Form.MIXED  # as a whole, it is no id and no time
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -228,7 +204,7 @@ def _unordered(texts: Iterable[str]) -> str:
 
 
 def _name(cls: type, form: _Form) -> str:
-    return "" if form in _UNTYPED else stable_name(cls)
+    return "" if form is _Form.UNTYPED else stable_name(cls)
 
 
 def _number(value: Any) -> str:
@@ -244,17 +220,19 @@ def _is_printable(cls: type) -> bool:
 
 
 def _is_data(value: Any, seen: set[int]) -> bool:
-    """Check whether a value holds nothing but data, unlike a session or a web request."""
-    if isinstance(value, _SCALARS) or _is_printable(type(value)) or id(value) in seen:
+    """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
+    cls = type(value)
+    if isinstance(value, _SCALARS) or _is_printable(cls) or id(value) in seen:
         return True
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
         return all(_is_data(part, seen) for part in parts)
-    if callable(value) or hasattr(type(value), "_sa_class_manager"):
+    # A class without `==` does not say which instances are the same. It may be the context of a
+    # request, whose id and deadline differ with each retry.
+    if cls.__eq__ is object.__eq__ or callable(value) or hasattr(cls, "_sa_class_manager"):
         return False
-    has_fields = is_record(type(value)) or bool(_plain_fields(value))
-    return has_fields and all(_is_data(part, seen) for part in _attributes(value).values())
+    return bool(_fields_of(value)) and all(_is_data(it, seen) for it in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
@@ -264,15 +242,15 @@ def _attributes(value: object) -> dict[str, object]:
     return stored | getattr(value, "__dict__", {})
 
 
-def _plain_fields(value: object) -> list[_Field]:
-    """Return the attributes that are named after parameters of the object's constructor."""
-    cls, attributes = type(value), _attributes(value)
-    if cls is SimpleNamespace:
-        return [_Field(name, _ABSENT, False, False, False) for name in attributes]
+def _fields_of(value: object) -> list[_Field]:
+    """Return a record's fields, or else the attributes named after a constructor's parameters."""
+    if is_record(cls := type(value)):
+        return _record_fields(cls)
     if not inspect.isfunction(cls.__init__):
         return []
+    attributes = _attributes(value)
     return [
-        _Field(name, parameter.default, False, False, _is_empty(parameter.default))
+        _Field(name, parameter.default, is_assigned=_is_empty(parameter.default))
         for parameter in signature_of(cls.__init__).parameters.values()
         for name in (parameter.name, f"_{parameter.name}")
         if name in attributes
@@ -291,7 +269,7 @@ def _record_fields(cls: type) -> list[_Field]:
         is_made = makes_value(field) or (is_empty and is_pydantic_model(cls))
         has_hook = has_init_hook(cls) or field.name in converted
         is_assigned = assigns(cls, field.name) and (is_empty or _allows_none(cls, field.name))
-        fields.append(_Field(field.name, default, is_made, is_empty and has_hook, is_assigned))
+        fields.append(_Field(field.name, default, is_assigned, is_made, is_empty and has_hook))
     return fields
 
 
