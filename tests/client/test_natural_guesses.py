@@ -104,6 +104,21 @@ def test_an_atomic_function_may_return_a_stream_that_does_not_use_its_transactio
     assert [item.key for item in client.range()] == [b"async", b"blocking"]
 
 
+def test_an_atomic_function_may_return_a_helpers_block_but_no_coroutine(client: Client) -> None:
+    """A block is a stream like any other. A coroutine is work whose `await` was forgotten."""
+
+    @contextlib.contextmanager
+    def opened(source: Any) -> Iterator[Any]:
+        yield source
+
+    with client.atomic(lambda _: opened("file"))() as file:
+        assert file == "file"
+    with pytest.raises(InvalidType, match="opened is a context manager"):
+        client.atomic(lambda t: opened(t))()
+    with pytest.raises(InvalidType, match="coroutine is an `async def`"):
+        client.atomic(lambda _: coroutine())()
+
+
 def test_a_job_whose_body_never_runs_fails() -> None:
     """Otherwise each run, or each message of an outbox, would be recorded as done."""
 

@@ -223,9 +223,9 @@ def commit_of(transaction: GlobalTransaction) -> Commit | None:
     return transaction._commit
 
 
-def enlisted_in(transaction: GlobalTransaction) -> list[object]:
-    """Return the sessions, connections and participants that a transaction has enlisted."""
-    return transaction._enlisted
+def resources_of(transaction: GlobalTransaction) -> list[object]:
+    """Return a transaction itself, and the sessions and connections that it has enlisted."""
+    return [transaction, *transaction._enlisted]
 
 
 def _error_to_raise(commit: Commit, failure: BaseException | None) -> BaseException | None:
