@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -341,6 +342,28 @@ async def test_resolve_tells_whether_a_write_in_doubt_has_passed_its_fence(site:
 
 
 @on_site
+async def test_a_second_resolve_also_tells_of_the_fence_and_hides_the_split(site: Site) -> None:
+    """The first `resolve` gets no response either. The range encloses the reserved keys."""
+
+    async def without_two_responses(write: Write) -> None:
+        second = OutcomeUnknown("no response", lambda _timeout: asyncio.sleep(0, result))
+        result = await write()
+        raise OutcomeUnknown("no response", mock.AsyncMock(side_effect=second))
+
+    await site.client.txn(then=[Key("a").put(""), Key("z").put("")])
+    outcomes = []
+    for make_lock in broken_lock, held_lock:
+        lock = await make_lock(site)
+        site.intercept_once(ClientCore, "write", without_two_responses)
+        with pytest.raises(OutcomeUnknown) as first:
+            await fenced(lock, lambda: site.client.delete_range(prefix=""))
+        with pytest.raises(OutcomeUnknown) as second:
+            await site.client.resolve(first.value)
+        outcomes.append(await site.client.resolve(second.value))
+    assert (outcomes[0], outcomes[1].deleted, outcomes[1].results) == (None, 2, ())
+
+
+@on_site
 async def test_a_job_whose_write_is_rejected_starts_again_with_a_new_token(site: Site) -> None:
     client, tokens = site.client, []
 
@@ -486,6 +509,17 @@ async def test_the_largest_deletion_works_inside_two_fences(site: Site) -> None:
                 await client.delete_range(prefix=prefix, limit=limit)
         await client.delete("old/00")
         assert await client.delete_range(prefix="") == 10
+
+
+@pytest.mark.usefixtures("small_limit")
+@on_site
+async def test_the_largest_deletion_works_around_the_reserved_keys(site: Site) -> None:
+    """Nine keys lie before `quorate/` and one after, so the client sends a transaction. A result
+    of 9 would end a loop that repeats the deletion while it returns its limit."""
+    for limit in None, 10:
+        await fill(site.client, 9)
+        await site.client.put("z", "")
+        assert await site.client.delete_range(prefix="", limit=limit) == 10
 
 
 @pytest.mark.usefixtures("small_limit")

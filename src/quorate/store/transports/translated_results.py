@@ -22,8 +22,8 @@ def translated_result[T](
         error = source.exception()
         if target.done():
             return
-        if isinstance(error, OutcomeUnknown):  # `resolve` must translate, too
-            error = OutcomeUnknown(str(error), functools.partial(_resolve, error, translate))
+        if isinstance(error, OutcomeUnknown):
+            error = translated_error(error, translate)
         if error is not None:
             target.set_exception(error)
             return
@@ -37,11 +37,16 @@ def translated_result[T](
     return target
 
 
+def translated_error(error: OutcomeUnknown, translate: Callable[[Any], Any]) -> OutcomeUnknown:
+    """Return a copy of an error, for which `resolve` translates the result, too."""
+    return OutcomeUnknown(str(error), functools.partial(_resolve, error, translate))
+
+
 async def _resolve(
     error: OutcomeUnknown, translate: Callable[[Any], Any], timeout_s: float | None
 ) -> WriteResult | None:
     try:
         result = await outcome_of(error, timeout_s)
     except OutcomeUnknown as again:
-        raise OutcomeUnknown(str(again), functools.partial(_resolve, again, translate)) from None
+        raise translated_error(again, translate) from None
     return None if result is None else translate(result)
