@@ -53,17 +53,18 @@ def test_a_helper_thread_sees_the_hold_unless_it_has_tried_to_acquire_the_lock()
     assert holds_of().seen_by(OTHER) is None
     holds = holds_of(acquired := hold(in_block=True))
     assert holds.seen_by(OTHER) is acquired
-    holds.note_attempt(OTHER)
+    holds.note_caller(OTHER)
     assert holds.seen_by(OTHER) is None
 
 
 def test_a_thread_releases_only_its_own_hold_and_only_once() -> None:
     holds = holds_of(acquired := hold(in_block=False), hold(in_block=True, token=0))
     with pytest.raises(UsageError):
-        holds.take_for_release(OTHER)
-    assert holds.take_for_release(HOLDER) is acquired
+        holds.find_for_release(OTHER)
+    assert holds.find_for_release(HOLDER) is acquired
+    holds.discard(acquired)
     with pytest.raises(UsageError):
-        holds.take_for_release(HOLDER)
+        holds.find_for_release(HOLDER)
 
 
 def test_the_end_of_a_block_takes_only_the_hold_of_a_block_and_only_once() -> None:
@@ -174,7 +175,7 @@ def test_an_acquisition_can_be_discarded_again_after_an_interrupt() -> None:
 @pytest.mark.parametrize("earlier", ["failed acquire", "failed entry", "finished block"])
 def test_only_a_failed_entry_keeps_a_caller_from_ending_another_block(earlier: str) -> None:
     holds = holds_of(block := hold(in_block=True))
-    holds.note_attempt(OTHER, in_block=earlier != "failed acquire")
+    holds.note_attempt(Hold(mock.Mock(), OTHER, in_block=earlier != "failed acquire"))
     if earlier == "finished block":
         holds.add(own := Hold(mock.Mock(), OTHER, in_block=True))
         assert holds.take_for_exit(OTHER) is own
