@@ -22,7 +22,6 @@ import pytest
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking import lock as lock_module
 from quorate.client.blocking.client import Client, loop_of
-from quorate.client.blocking.lock import Lock, set_lock_scope
 from quorate.client.blocking.loop_thread import LoopFuture
 from quorate.errors import UsageError
 from quorate.recipes.locks.lock_ownership import Hold
@@ -318,13 +317,12 @@ def test_only_an_interrupted_release_returns_before_the_store_has_responded(clie
 
 
 @pytest.fixture
-def scope() -> Iterator[mock.Mock]:
+def scope(monkeypatch: pytest.MonkeyPatch) -> mock.Mock:
     """A scope that defers every release, as a transaction of Django does."""
-    former, scope = Lock._scope, mock.Mock()
+    scope = mock.Mock()
     scope.take_back.return_value = False
-    set_lock_scope(scope)
-    yield scope
-    set_lock_scope(former)
+    monkeypatch.setattr(lock_module, "_scope", scope)
+    return scope
 
 
 def test_a_scope_keeps_a_lock_and_hands_it_back(client: Client, scope: mock.Mock) -> None:
@@ -373,7 +371,7 @@ def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
 def test_a_lock_needs_no_django(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(sys.modules, "django.db.backends.base.base", raising=False)
     monkeypatch.setitem(sys.modules, "django.conf", None)
-    monkeypatch.setattr(Lock, "_scope", lock_module._BlockScope())
+    monkeypatch.setattr(lock_module, "_scope", None)
     with client.lock("plain") as lock:
         pass
     assert not lock.locked()
