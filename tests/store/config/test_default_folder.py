@@ -5,6 +5,7 @@ import os
 import shlex
 import subprocess
 import sys
+import sysconfig
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -23,7 +24,9 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     create(tmp_path, "elsewhere/ home/")
     monkeypatch.chdir(tmp_path / "elsewhere")
     monkeypatch.setenv("HOME", str(tmp_path / "home"))
-    monkeypatch.delenv("QUORATE", raising=False)
+    for variable in "QUORATE", "XDG_STATE_HOME":
+        monkeypatch.delenv(variable, raising=False)
+    monkeypatch.setenv("LOCALAPPDATA", str(tmp_path / "home"))
     return tmp_path
 
 
@@ -164,6 +167,73 @@ def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, lau
         )
     store = "rejected" if expected is None else str(root / expected / ".quorate")
     assert done.stdout.splitlines()[-1] == store, done.stderr
+
+
+STARTS = {
+    "home, then its project": ("home shop home", "home rejected home"),
+    "its project, then home": ("shop home shop", "shop rejected shop"),
+    "a sibling, then its project": ("other shop/jobs other", "other rejected other"),
+    "its project, then a sibling": ("shop other", "shop rejected"),
+    "the store that is in home": ("+home home shop", "home rejected"),
+    "a trial that was deleted": ("other -other shop", "other shop"),
+    "a second store on purpose": ("other +shop shop", "other shop"),
+    "a tool for a project with a store": ("+other other shop", "other shop"),
+    "a tool for two projects": ("other elsewhere other", "other elsewhere other"),
+}
+
+
+@pytest.mark.parametrize("order", STARTS)
+def test_a_script_gets_no_store_both_inside_and_outside_its_project(
+    root: Path, order: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """shop/jobs/sell.py starts in each directory in turn, and creates the store if it may.
+
+    With + and -, the user creates and deletes a directory's store.
+    """
+    create(root, "shop/pyproject.toml shop/jobs/sell.py other/.git/")
+    script = SimpleNamespace(__file__=str(root / "shop/jobs/sell.py"))
+    monkeypatch.setitem(sys.modules, "__main__", script)
+    monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
+    monkeypatch.setattr(os, "isatty", lambda _: True)
+    steps, expected = STARTS[order]
+    results = []
+    for step in steps.split():
+        if step[0] in "+-":
+            (os.mkdir if step[0] == "+" else os.rmdir)(root / step[1:] / ".quorate")
+            continue
+        try:
+            check_default_folder(str(root / step))
+        except UsageError:
+            results.append("rejected")
+        else:
+            folder = Path(default_folder.default_folder(str(root / step)))
+            folder.mkdir(exist_ok=True)
+            results.append(folder.parent.name)
+    assert results == expected.split()
+
+
+def test_a_launcher_does_not_belong_to_the_project_of_its_environment(
+    root: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The uvicorn of a project with a store may serve an application in any other directory."""
+    create(root, "shop/.quorate/ shop/.venv/bin/uvicorn")
+    script = SimpleNamespace(__file__=str(root / "shop/.venv/bin/uvicorn"))
+    monkeypatch.setitem(sys.modules, "__main__", script)
+    monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
+    monkeypatch.setattr(sysconfig, "get_path", lambda _: str(root / "shop/.venv/bin"))
+    check_default_folder()
+    assert not os.listdir(root / "home")
+
+
+def test_a_first_start_elsewhere_needs_no_writable_home(
+    root: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The home directory is a file here, so that not even root can write the note below it."""
+    create(root, "shop/app.py nobody")
+    (root / "shop/app.py").write_text(PROGRAM)
+    monkeypatch.setenv("HOME", str(root / "nobody"))
+    output = subprocess.check_output([sys.executable, root / "shop/app.py"], text=True)
+    assert output.strip() == str(root / "elsewhere/.quorate")
 
 
 def test_a_named_store_and_that_of_django_are_created_anywhere(
