@@ -1,19 +1,14 @@
 """The watch of the blocking client."""
 
-import asyncio
-import contextlib
-from collections.abc import Iterator
-from typing import Self
-
 from quorate.client.blocking.loop_thread import LoopThread
+from quorate.client.blocking.stream import BlockingStream
 from quorate.errors import UsageError
-from quorate.store.api.errors import Unavailable
 from quorate.store.api.items import Change
 from quorate.store.api.values import Duration, optional_seconds
 from quorate.store.transports.watch import AsyncChangeStream
 
 
-class ChangeStream(Iterator[Change]):
+class ChangeStream(BlockingStream[Change]):
     """The changes of a watch, for a `for` loop, `next` or `poll`.
 
     Created by `Client.watch`.
@@ -30,10 +25,10 @@ class ChangeStream(Iterator[Change]):
         None
     """
 
+    _async: AsyncChangeStream
+
     def __init__(self, loop: LoopThread, stream: AsyncChangeStream) -> None:
-        self._loop = loop
-        self._stream = stream
-        self._unread: Change | None = None  # kept here in case the reader is interrupted
+        super().__init__(loop, stream)
         self._revision: int | None = None
         self._store_id = 0
         self._is_closed = False
@@ -67,7 +62,7 @@ class ChangeStream(Iterator[Change]):
         if self._is_closed:
             raise UsageError("the watch is closed; call watch() again")
         self._revision, self._store_id = self._loop.call(
-            self._fetch(optional_seconds(wait, "wait"))
+            self._position_after(optional_seconds(wait, "wait"))
         )
         change = self._unread
         self._unread = None
@@ -76,24 +71,14 @@ class ChangeStream(Iterator[Change]):
     def close(self) -> None:
         """Stop the watch. Any thread may call this, which ends the reading thread's loop."""
         self._is_closed = True
-        with contextlib.suppress(Unavailable):  # the client was closed
-            self._loop.finish(self._stream.aclose())
+        super().close()
 
     def __next__(self) -> Change:
-        if self._is_closed or (change := self.poll(None)) is None:
+        if self._is_closed:
             raise StopIteration
-        return change
+        return super().__next__()
 
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.close()
-
-    async def _fetch(self, timeout_s: float | None) -> tuple[int | None, int]:
+    async def _position_after(self, timeout_s: float | None) -> tuple[int | None, int]:
         """Wait for an unread change. Returns the position of the stream after it."""
-        if self._unread is None:
-            with contextlib.suppress(TimeoutError, StopAsyncIteration):
-                async with asyncio.timeout(timeout_s):
-                    self._unread = await anext(self._stream)
-        return self._stream.revision, self._stream.store_id
+        await self._fetch(timeout_s)
+        return self._async.revision, self._async.store_id
