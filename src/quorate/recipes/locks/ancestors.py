@@ -17,16 +17,12 @@ import contextlib
 import os
 import socket
 
-import msgspec
-
 from quorate._platform import process_info
-from quorate._util.decoding import decode_json
-from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.locks.shared_keys import SHARED, FileHold, HeldKey, KeyUsers, hold_in_file
 from quorate.store.api.errors import ServiceError
 from quorate.store.api.items import Item
-from quorate.store.api.lock_values import with_fields
+from quorate.store.api.lock_values import notes_in, with_fields
 from quorate.store.api.messages import Txn, replace_leased_value
 
 FIRST_READERS = 16
@@ -36,31 +32,13 @@ SEARCH_S = 2.0
 """The time limit of one search. A holder responds only once it has begun to watch its key."""
 
 
-class _Value(msgspec.Struct):
-    """The parts of a holder's JSON that matter here."""
-
-    host: str = ""
-    pid: int = 0
-    permits: int = 1
-    is_wanted: bool = False
-    file: str = ""
-
-
-def _value_of(item: Item) -> _Value:
-    try:
-        value: _Value = decode_json(item.value, _Value)
-    except BadMessage:
-        return _Value()
-    return value
-
-
 def _with_fields(item: Item, **fields: object) -> Txn:
     return replace_leased_value(item.key, item.lease, with_fields(item.value, **fields))
 
 
 def offer_if_wanted(core: ClientCore, item: Item, key: HeldKey, users: KeyUsers) -> None:
     """Respond to a change of a key that the caller holds as a reader."""
-    value = _value_of(item)
+    value = notes_in(item.value)
     if value.is_wanted and not value.file:
         with contextlib.suppress(OSError, ServiceError):  # the process asks again
             sent = core.write(_with_fields(item, file=users.file_for(key).path))
@@ -98,7 +76,7 @@ class AncestorSearch:
         page = await self._core.read_queue(self._prefix, count, None, None)
         host, pid = socket.gethostname(), os.getpid()
         for item in page.items:
-            value = _value_of(item)
+            value = notes_in(item.value)
             if value.permits != SHARED:
                 break
             is_near = value.host == host and value.pid != pid
@@ -112,11 +90,11 @@ class AncestorSearch:
 
     async def _ask(self, item: Item) -> str:
         """Return the path of the file that the holder of a key offers, or "" if the key is gone."""
-        if path := _value_of(item).file:
+        if path := notes_in(item.value).file:
             return path
         if (await self._core.write(_with_fields(item, is_wanted=True))).succeeded:
             with self._core.watching(item.key, item.key + b"\0") as watch:
                 while items := [it.item for it in (await watch.next()).events if it.item]:
-                    if path := _value_of(items[-1]).file:
+                    if path := notes_in(items[-1].value).file:
                         return path
         return ""

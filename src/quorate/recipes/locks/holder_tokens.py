@@ -5,22 +5,12 @@ name. But its lease shows under which id the key was created, because the leases
 numbered from that id. That is the same id, unless the holder has recorded its token in the key.
 """
 
-import msgspec
-
-from quorate._util.decoding import decode_json
-from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lease import LeasedKey
 from quorate.store.api.items import Item
-from quorate.store.api.lock_values import with_fields
+from quorate.store.api.lock_values import notes_in, with_fields
 from quorate.store.api.messages import replace_leased_value
 from quorate.store.api.store_ids import fencing_token
-
-
-class _Recorded(msgspec.Struct):
-    """The part of a holder's JSON that contains its token."""
-
-    token: int = 0
 
 
 def record_token(core: ClientCore, lease: LeasedKey, token: int) -> None:
@@ -41,8 +31,4 @@ def granting_id(core: ClientCore, item: Item, store_id: int) -> int:
 
 def token_of(item: Item, store_id: int) -> int:
     """Return the token that a holder has recorded, or else the one that follows from this id."""
-    try:
-        recorded: _Recorded = decode_json(item.value, _Recorded)
-    except BadMessage:
-        recorded = _Recorded()
-    return recorded.token or fencing_token(store_id, item.create_revision)
+    return notes_in(item.value).token or fencing_token(store_id, item.create_revision)

@@ -14,13 +14,9 @@ from collections.abc import Awaitable, Callable, Hashable
 from operator import itemgetter
 from weakref import WeakValueDictionary
 
-import msgspec
-
-from quorate._util.decoding import decode_json
-from quorate.errors import BadMessage
 from quorate.store.api.errors import LockLost
 from quorate.store.api.items import Item
-from quorate.store.api.lock_values import with_fields
+from quorate.store.api.lock_values import notes_in, with_fields
 from quorate.store.api.results import RangeResult
 
 FIRST_PAGE = 9
@@ -32,12 +28,6 @@ type Read = Callable[[int, int], Awaitable[RangeResult]]
 """Reads a number of keys, newest first, among those that were created up to a revision."""
 
 
-class _Mark(msgspec.Struct):
-    """The part of a contender's JSON that says where the clear span ahead of its key begins."""
-
-    clear_after: int | None = None
-
-
 def marked_clear(holder_json: bytes, nearest: Item | None) -> bytes:
     """Note in a contender's JSON that no stricter key is between `nearest` and its own."""
     after = 0 if nearest is None else nearest.create_revision
@@ -47,11 +37,8 @@ def marked_clear(holder_json: bytes, nearest: Item | None) -> bytes:
 def _clear_after(item: Item) -> int:
     """Return the latest revision at which a key ahead of this one may have a lower limit."""
     before = item.create_revision - 1
-    try:
-        mark: _Mark = decode_json(item.value, _Mark)
-    except BadMessage:
-        return before
-    return before if mark.clear_after is None else min(mark.clear_after, before)
+    marked = notes_in(item.value).clear_after
+    return before if marked is None else min(marked, before)
 
 
 class _ClearSpans:
