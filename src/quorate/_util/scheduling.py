@@ -28,7 +28,7 @@ from weakref import WeakValueDictionary
 
 from quorate._util.load_monitor import LoadMonitor
 from quorate._util.net import limit_read_size
-from quorate._util.tls import HANDSHAKE_RECORD
+from quorate._util.tls import HANDSHAKE_RECORD, Layer
 
 SLICE_S = 0.005
 """The time for all authenticated connections in one iteration, and again for all others. A step
@@ -264,7 +264,7 @@ class Scheduler:
         self.backlog_bytes = 0
 
 
-class Meter(asyncio.Protocol, asyncio.Transport):
+class Meter(Layer):
     """Passes the input of one connection on during its turns, and charges the time to its account.
 
     It is the protocol of the socket, and the transport of the protocol given to `wrap`. A protocol
@@ -281,7 +281,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         self._scheduler = scheduler
         self._queue = scheduler.unauthenticated
         self._account = self._queue.account("")
-        self._below: asyncio.Transport | None = None
+        self._open_socket: asyncio.Transport | None = None
         self._protocol: asyncio.Protocol = asyncio.Protocol()
         self._backlog = b""
         self._counted_bytes = 0  # this connection's part of the scheduler's `backlog_bytes`
@@ -392,7 +392,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
     def _step(self) -> bool:
         if self._deferred:
             self._deferred.popleft()()
-        elif self._below is None or self._below.is_closing():
+        elif self._open_socket is None or self._open_socket.is_closing():
             self._backlog = b""
         elif self._backlog and not self._is_paused:
             size = CHUNK_BYTES if self.is_authenticated else UNAUTHENTICATED_CHUNK_BYTES
@@ -414,16 +414,16 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         has_grown = counted_bytes > max(self._counted_bytes, UNAUTHENTICATED_CHUNK_BYTES)
         self._scheduler.backlog_bytes += counted_bytes - self._counted_bytes
         self._counted_bytes = counted_bytes
-        if self._below is None or self._below.is_closing():
+        if self._open_socket is None or self._open_socket.is_closing():
             return
         if has_grown and self._scheduler.backlog_bytes > UNAUTHENTICATED_BACKLOG_BYTES:
             self.abort()
         elif self._is_reading != (may_read := self._may_read()):
             self._is_reading = may_read
             if may_read:
-                self._below.resume_reading()
+                self._open_socket.resume_reading()
             else:
-                self._below.pause_reading()
+                self._open_socket.pause_reading()
 
     def _may_read(self) -> bool:
         if self._is_paused or not self._is_waiting:
@@ -440,10 +440,10 @@ class Meter(asyncio.Protocol, asyncio.Transport):
     # Events of the socket.
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        self._below = self._socket = cast("asyncio.Transport", transport)
+        self._open_socket = self._below = cast("asyncio.Transport", transport)
         limit_read_size(transport)
-        self.write = self._socket.write  # type: ignore[method-assign]
-        self.is_closing = self._socket.is_closing  # type: ignore[method-assign]
+        self.write = self._below.write  # type: ignore[method-assign]
+        self.is_closing = self._below.is_closing  # type: ignore[method-assign]
         if not self.is_authenticated:
             peer = transport.get_extra_info("peername")
             self._account = self._queue.account(peer[0] if isinstance(peer, tuple) else "")
@@ -451,7 +451,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
 
     def data_received(self, data: bytes) -> None:
         if self._is_exempt and not self._backlog:
-            self._socket.set_protocol(self._protocol)
+            self._below.set_protocol(self._protocol)
             return self._protocol.data_received(data)
         queue = self._queue
         started_s = time.monotonic()
@@ -476,7 +476,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
                 self._wait()
 
     def connection_lost(self, error: Exception | None) -> None:
-        self._below = None
+        self._open_socket = None
         self._backlog = b""
         self._update_reading()
         if self._is_waiting and self in self._account.waiting:
@@ -489,20 +489,14 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         protocol, self._protocol = self._protocol, asyncio.Protocol()
         protocol.connection_lost(error)
 
-    def pause_writing(self) -> None:
-        self._protocol.pause_writing()
-
-    def resume_writing(self) -> None:
-        self._protocol.resume_writing()
-
     # Calls of the protocol above.
 
     def close(self) -> None:
-        self._socket.close()
+        self._below.close()
 
     def abort(self) -> None:
-        if self._below is not None:
-            self._below.abort()
+        if self._open_socket is not None:
+            self._open_socket.abort()
 
     def pause_reading(self) -> None:
         self._is_paused = True
@@ -515,14 +509,5 @@ class Meter(asyncio.Protocol, asyncio.Transport):
         else:
             self._update_reading()
 
-    def get_write_buffer_size(self) -> int:
-        return self._socket.get_write_buffer_size()
-
-    def get_protocol(self) -> asyncio.BaseProtocol:
-        return self._protocol
-
-    def set_protocol(self, protocol: asyncio.BaseProtocol) -> None:
-        self._protocol = cast("asyncio.Protocol", protocol)
-
     def get_extra_info(self, name: str, default: Any = None) -> Any:
-        return self if name == "meter" else self._socket.get_extra_info(name, default)
+        return self if name == "meter" else self._below.get_extra_info(name, default)
