@@ -10,7 +10,8 @@ from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.store.api import folder_layout, messages
 from quorate.store.api.published_revision import StoreRevision, read_revision
-from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
+from quorate.store.config.default_folder import NAME
+from quorate.store.config.files import CLUSTER_FILE, CONNECTION_FILE
 from quorate.store.transports.native.folder_search import FolderSearch
 from quorate.store.transports.native.target import NativeTarget
 
@@ -59,18 +60,12 @@ class Folder(NativeTarget):
                 problem = "is a directory" if path.is_dir() else "does not exist"
                 raise UsageError(
                     f"{path} must be a file that contains a connection string, but it {problem}; "
-                    "copy the file there, or check the mount that should provide it"
+                    "copy the file there, or check its mount. A new folder needs another name"
                 )
-        elif not os.path.lexists(path) and _is_meant_as_file(path):
+        elif not os.path.lexists(path) and (file := _file_meant_by(path)):
             raise UsageError(
-                f"{path} does not exist, and looks like the path of a file; copy the file with the "
-                "connection string there. To create a store for this machine at that path instead, "
-                f"run `mkdir {shell.quote(self.path)}`"
-            )
-        elif not os.path.lexists(path) and _is_misspelled_connection_file(path):
-            raise UsageError(
-                f"{path} does not exist; did you mean {path.with_name(CONNECTION_FILE)}? To create "
-                f"a store at that path instead, run `mkdir {shell.quote(self.path)}`"
+                f"{path} does not exist; did you mean a connection string in the file {file}? To "
+                f"create a store for this machine instead, run `mkdir {shell.quote(self.path)}`"
             )
 
     def exists(self, *, may_create: bool = False) -> bool:
@@ -108,16 +103,10 @@ class Folder(NativeTarget):
             await transport.close()
 
 
-def _is_meant_as_file(path: Path) -> bool:
-    """Return whether a path that does not exist names a connection file, and not a new folder."""
-    if path.name == Path(DEFAULT_FOLDER).name:
-        return False
+def _file_meant_by(path: Path) -> Path | None:
+    """Return the connection file that a missing path names, or None if it names a new folder."""
+    beside = path.parent / CONNECTION_FILE
+    if os.path.isfile(beside) and difflib.get_close_matches(path.name, [beside.name], cutoff=0.7):
+        return beside
     in_settings = not SETTINGS_DIRECTORIES.isdisjoint(path.parent.parts[-2:])
-    return in_settings or FILE_NAME.search(path.name) is not None
-
-
-def _is_misspelled_connection_file(path: Path) -> bool:
-    """Return whether a connection file with nearly the same name is next to a path."""
-    if not os.path.isfile(path.parent / CONNECTION_FILE):
-        return False
-    return bool(difflib.get_close_matches(path.name, [CONNECTION_FILE], cutoff=0.7))
+    return path if path.name != NAME and (in_settings or FILE_NAME.search(path.name)) else None
