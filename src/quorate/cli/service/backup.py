@@ -42,7 +42,7 @@ from quorate.store.api.messages import RaiseTokens
 from quorate.store.config.addresses import URL, redact
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.default_folder import check_default_folder, default_folder
-from quorate.store.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
+from quorate.store.config.files import CLUSTER_FILE, Protocol
 from quorate.store.config.location import split_endpoints
 from quorate.store.state.backup_file import BackupInfo, read_backup, source_of
 from quorate.store.transports.kinds import find_target
@@ -63,7 +63,7 @@ def backup_command(
             "with the time in its name.",
         ),
     ],
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     survivor: Annotated[
         list[Path] | None,
         Option(
@@ -374,7 +374,7 @@ def raise_tokens_command(
     token: Annotated[
         int, Argument(metavar="TOKEN", min=0, help="The highest token that a fence has seen.")
     ],
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     timeout: Timeout = 5.0,
 ) -> None:
     """Make all future fencing tokens higher than TOKEN, by a margin of one billion.

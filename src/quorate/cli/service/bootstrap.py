@@ -12,7 +12,6 @@ from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.native.folder import Folder
 
 QUIET_S = 1.0
@@ -20,7 +19,7 @@ QUIET_S = 1.0
 
 
 def bootstrap_command(
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     wait: Annotated[
         float | None, time_option("How long to wait for the replicas. By default, without limit.")
     ] = None,

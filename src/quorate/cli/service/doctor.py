@@ -14,7 +14,6 @@ from quorate.cli.service.outbox import Database
 from quorate.cli.units import time_option
 from quorate.client.async_client import AsyncClient
 from quorate.sql import two_phase
-from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.target import StoreAccess
 
 Url = Annotated[
@@ -29,7 +28,7 @@ Url = Annotated[
 
 def doctor_command(
     url: Url = None,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Annotated[float, time_option("How long to wait for jobs and objects.")] = 5.0,
     database: Database = None,

@@ -11,7 +11,6 @@ from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_s
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
 from quorate.store.api.errors import ServiceError
-from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.kinds import find_target
 lazy from quorate.admin.backups.etcd_import import EtcdImport, ImportReport
@@ -29,7 +28,7 @@ def import_command(
     overwrite: Annotated[
         bool, Option("--overwrite", help="Replace existing keys that have a different value.")
     ] = False,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 60.0,
 ) -> int:

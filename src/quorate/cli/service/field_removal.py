@@ -18,7 +18,6 @@ from quorate.errors import UsageError
 from quorate.recipes.objects.maintenance.examination import ExaminationAborted
 from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN
 from quorate.store.api.errors import IncompatibleVersion, PermissionDenied
-from quorate.store.config.files import DEFAULT_FOLDER
 
 _COLUMNS = "object", "field", "values", "example"
 
@@ -32,7 +31,7 @@ def remove_fields_command(
         Argument(metavar="NAME…", help="The objects. Default: all objects of the class."),
     ] = None,
     yes: Annotated[bool, Option(help="Confirm that the listed values may be lost.")] = False,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,

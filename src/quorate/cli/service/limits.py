@@ -10,7 +10,6 @@ from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import size_option
-from quorate.store.config.files import DEFAULT_FOLDER
 
 
 def limits_command(
@@ -23,7 +22,7 @@ def limits_command(
     history_size: Annotated[
         int | None, size_option("Set the memory limit of the history, such as 64MiB.")
     ] = None,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     timeout: Timeout = 5.0,
     json: Json = False,
 ) -> None:
@@ -53,7 +52,7 @@ def limits_command(
 
 def compact_command(
     revision: Annotated[int, Argument(min=0, help="The oldest revision to keep.")],
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     timeout: Timeout = 5.0,
 ) -> None:
     """Discard the history before a revision.

@@ -25,7 +25,6 @@ from quorate.recipes.locks.async_lock import AsyncLock
 from quorate.recipes.locks.lock_base import command_environment
 from quorate.recipes.locks.lock_queue import GracePeriod, QueueEntry
 from quorate.store.api.errors import LockLost, ServiceError
-from quorate.store.config.files import DEFAULT_FOLDER
 
 # The exit codes of `quorate lock` itself. The first three follow sysexits.h, and the others follow
 # the convention of shells.
@@ -61,7 +60,7 @@ def lock_command(
     grace: Annotated[
         float, time_option("The time between SIGTERM and SIGKILL if the lock is lost.")
     ] = 5.0,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> int:
@@ -92,7 +91,7 @@ def locks_command(
         str | None,
         Option("--break", metavar="NAME", help="Take this lock away from its current holder."),
     ] = None,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,

@@ -20,7 +20,6 @@ from quorate.recipes.objects.maintenance.control import not_found
 from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
 from quorate.recipes.state_machines.log import MachineKeys
 from quorate.store.api.errors import ObjectNotFound
-from quorate.store.config.files import DEFAULT_FOLDER
 
 COMMAND_FAILED = 1
 TARGET = "MODULE:CLASS.COMMAND"
@@ -34,7 +33,7 @@ def call_command(
         list[str] | None,
         Argument(metavar="JSON…", help="The command's arguments, each as JSON or as NAME=JSON."),
     ] = None,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,

@@ -29,7 +29,6 @@ from quorate.recipes.objects.maintenance import control
 from quorate.recipes.state_machines.inspection import ObjectSummary
 from quorate.recipes.state_machines.log import MachineLog, ObjectKind
 from quorate.store.api.values import qualified_name
-from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.namespaces import checked_namespace, default_namespace
 
 Name = Annotated[str, Argument(help="The name of the object.")]
@@ -44,7 +43,7 @@ IMPORT_MESSAGES = {
 
 
 def objects_command(
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,
@@ -79,7 +78,7 @@ def show_command(
     state: Annotated[
         bool, Option(help="Print the complete current state as JSON, and nothing else.")
     ] = False,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,
@@ -130,7 +129,7 @@ def export_command(
         Path | None,
         Option(metavar="FILE", help="Read the object from this backup file instead of the store."),
     ] = None,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> None:
@@ -170,7 +169,7 @@ def import_command(
             help="Overwrite changes that were made after the export, or replace a damaged object."
         ),
     ] = False,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,
@@ -205,7 +204,7 @@ def delete_command(
     yes: Annotated[
         bool, Option(help="Confirm that you want to delete the object's state permanently.")
     ] = False,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,

@@ -9,10 +9,9 @@ from quorate.admin.store_admin import admin_of
 from quorate.cli.service.failures import UNAVAILABLE, exit_on_service_error
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.store.api.messages import RaiseFormat, validate
-from quorate.store.config.files import DEFAULT_FOLDER
 
 
-def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: Json = False) -> int:
+def status_command(endpoints: Endpoints = "", json: Json = False) -> int:
     """Show the status of each replica, or of the folder or the database.
 
     Exits with 3 if the store is unavailable or retired.
@@ -29,7 +28,7 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: Json = False) ->
 
 def raise_format_command(
     format: Annotated[int, Argument(min=1, help="The new format, as `quorate status` shows it.")],
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     timeout: Timeout = 5.0,
 ) -> None:
     """Enable the features of a newer version. Afterwards, you cannot downgrade.

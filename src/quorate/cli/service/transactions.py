@@ -25,7 +25,6 @@ from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId
 from quorate.sql.two_phase.participant import AnyParticipant
 from quorate.sql.two_phase.recovery import Outcome, PreparedBranch
 from quorate.store.api.key_layout import STATUS_PREFIX
-from quorate.store.config.files import DEFAULT_FOLDER
 
 CANNOT_RESOLVE = 1
 
@@ -38,7 +37,7 @@ def list_command(
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
     decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,
@@ -77,7 +76,7 @@ def show_command(
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
     decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,
@@ -136,7 +135,7 @@ def resolve_command(
     directories: NamedDirectories = None,
     participants: NamedParticipants = None,
     decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: Json = False,

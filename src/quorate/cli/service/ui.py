@@ -8,12 +8,11 @@ from quorate._util.parameters import Json, Option
 from quorate._util.threads import Event
 from quorate.cli.browser import NoBrowser, announce
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
-from quorate.store.config.files import DEFAULT_FOLDER
 from quorate.store.transports.target import StoreAccess
 
 
 def ui_command(
-    endpoints: Endpoints = DEFAULT_FOLDER,
+    endpoints: Endpoints = "",
     namespace: Namespace = None,
     port: Annotated[
         int, Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")

@@ -67,7 +67,6 @@ HTTP_PORT_OFFSET = 200
 """The default offset from the client port to the port for metrics and probes."""
 ETCD_PORT_OFFSET = 300
 """The default offset from the client port to the port for etcd's API."""
-DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
 CONNECTION_FILE = "connection"
 """The file beside CLUSTER_FILE that has root's connection string."""
