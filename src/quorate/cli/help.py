@@ -25,8 +25,8 @@ def print_main_help() -> None:
     print()
     summaries = GROUPS | {name: command.summary for name, command in all_commands().items()}
     for heading, names in FEATURED.items():
-        _print_list(heading, {name: summaries[name] for name in names})
-    _print_list("More commands", _other_commands())
+        terminal.section(f"{heading}:", {name: summaries[name] for name in names})
+    terminal.section("More commands:", _other_commands())
     print(format_examples(EXAMPLES), end="\n\n")
     terminal.say(
         "Run quorate COMMAND --help for details. Exit codes: 0 success, 1 not found or "
@@ -43,7 +43,7 @@ def print_group_help(group: str) -> None:
     print(f"Usage: quorate {group} COMMAND [ARGUMENTS]\n")
     terminal.say(GROUPS[group])
     print()
-    _print_list("Commands", {name: command.summary for name, command in commands.items()})
+    terminal.section("Commands:", {name: command.summary for name, command in commands.items()})
     print(format_examples([command.examples[0] for command in commands.values()]), end="\n\n")
     terminal.say(f"For more, see: quorate {group} COMMAND --help")
 
@@ -58,10 +58,3 @@ def _other_commands() -> dict[str, str]:
         if others:
             lines[heading] = ", ".join(others)
     return lines
-
-
-def _print_list(heading: str, entries: dict[str, str]) -> None:
-    print(f"{heading}:")
-    for name, summary in entries.items():
-        terminal.entry(name, summary, max(map(len, entries)))
-    print()

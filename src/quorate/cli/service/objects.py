@@ -116,8 +116,7 @@ def _print_summary(summary: ObjectSummary) -> None:
         facts["unfinished snapshot"] = f"{summary.unfinished_bytes:,} bytes"
     if summary.damage:
         facts["damage"] = f"{summary.damage}; `quorate doctor` says how to restore the object"
-    for label, fact in facts.items():
-        terminal.entry(label, escaped(fact), max(map(len, facts)))
+    terminal.entries({label: escaped(fact) for label, fact in facts.items()})
 
 
 def export_command(

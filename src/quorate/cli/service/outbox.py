@@ -262,9 +262,7 @@ def _print(listed: _Listed) -> None:
         "error": message.error,
     }
     print(f"{_shown(message.id)}  {listed.state}")
-    for label, value in details.items():
-        if value:
-            terminal.entry(label, _shown(str(value)), max(map(len, details)))
+    terminal.entries({label: _shown(str(it)) if it else None for label, it in details.items()})
 
 
 def _data(listed: _Listed) -> dict[str, Any]:

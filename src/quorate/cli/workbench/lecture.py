@@ -138,8 +138,7 @@ def _show_system(system: System, json: bool) -> int:
         for claim in about:
             _line(claim.name, claim)
     print("\nWhere to go next")
-    for label, text in next_steps.items():
-        terminal.entry(label, text, max(map(len, next_steps)))
+    terminal.entries(next_steps)
     return 0
 
 

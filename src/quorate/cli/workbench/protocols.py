@@ -34,7 +34,7 @@ def protocols(json: Json = False) -> None:
             [_listed(find(name), family) for family, names in known for name in names]
         )
     for family, names in known:
-        _entries(family, {name: find(name).summary for name in names})
+        terminal.section(family, {name: find(name).summary for name in names})
     terminal.say("Describe one, with its messages, cost and a run: quorate show PROTOCOL")
 
 
@@ -70,37 +70,27 @@ def show(
     for paragraph in found.description:
         terminal.say(paragraph)
         print()
-    _entries("", {"Model": found.model, "Quorum": found.quorum, "Cost": sentence(found.cost)})
-    _entries("Roles", _described(found.roles))
-    _entries("Messages", _described(found.messages))
+    terminal.entries({"Model": found.model, "Quorum": found.quorum, "Cost": sentence(found.cost)})
+    print()
+    terminal.section("Roles", _described(found.roles))
+    terminal.section("Messages", _described(found.messages))
     if found.stable:
         print("Stable storage")
         print(terminal.wrapped(f"  {', '.join(found.stable)}", "  "))
         print()
-    _entries("Properties", _properties(found))
+    terminal.section("Properties", _properties(found))
     worlds = {name: settings_of(maker).items() for name, maker in found.worlds.items()}
-    _entries(
+    terminal.section(
         "Worlds",
         {name: " ".join(f"{k}={v}" for k, v in settings) for name, settings in worlds.items()},
     )
-    _entries("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
+    terminal.section("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
 
     print("A failure-free run")
     diagram = failure_free_diagram(found)
     print(text_diagram(diagram, terminal.width()))
     print()
     terminal.say(_costs(found, diagram))
-
-
-def _entries(heading: str, entries: dict[str, str]) -> None:
-    """Print names with their descriptions below a heading. Print nothing if there are none."""
-    if not entries:
-        return
-    if heading:
-        print(heading)
-    for name, text in entries.items():
-        terminal.entry(name, text, max(map(len, entries)))
-    print()
 
 
 def _described(kinds: Iterable[type]) -> dict[str, str]:

@@ -34,9 +34,8 @@ def list_scenarios(protocol: str, json: bool) -> int:
         terminal.print_json(
             [{"name": scenario.name, "shows": scenario.shows} for scenario in found]
         )
-        return 0
-    for scenario in found:
-        terminal.entry(scenario.name, scenario.shows, max(len(listed.name) for listed in found))
+    else:
+        terminal.entries({scenario.name: scenario.shows for scenario in found})
     return 0
 
 
