@@ -11,6 +11,7 @@ def test_progress_is_shown_only_after_a_while(monkeypatch: pytest.MonkeyPatch) -
     now = 0.0
     monkeypatch.setattr(progress_display.time, "monotonic", lambda: now)
     out = io.StringIO()
+    monkeypatch.setattr(out, "isatty", lambda: True)
     ticker = progress_display.Ticker(out)
     ticker.show("10 seeds")
     assert out.getvalue() == ""
@@ -20,6 +21,10 @@ def test_progress_is_shown_only_after_a_while(monkeypatch: pytest.MonkeyPatch) -
     assert "20 seeds" in out.getvalue()
 
 
-def test_no_progress_is_shown_if_stderr_is_not_a_terminal() -> None:
+def test_no_progress_is_shown_if_stderr_is_not_a_terminal(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(progress_display, "PROGRESS_AFTER_S", -1)
     with progress_display.ticker() as tick:
-        assert tick is None
+        tick.show("10 seeds")
+    assert capsys.readouterr().err == ""

@@ -3,7 +3,7 @@
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from typing import TextIO
 
 from quorate._util.escaping import escaped, unescaped
@@ -40,16 +40,20 @@ def progress_on_stderr() -> Iterator[OnProgress]:
 
 
 class Ticker:
-    """Shows the progress of a long run, in one line on stderr, and only after a while."""
+    """Shows the progress of a long run, in one line on stderr, and only after a while.
+
+    It shows nothing unless that is a terminal.
+    """
 
     def __init__(self, out: TextIO) -> None:
         self._out = unescaped(out)
+        self._is_terminal = out.isatty()
         self._started = time.monotonic()
         self._shown = False
 
     def show(self, text: str) -> None:
         """Replace the text of the line."""
-        if self._shown or time.monotonic() - self._started > PROGRESS_AFTER_S:
+        if self._is_terminal and time.monotonic() - self._started > PROGRESS_AFTER_S:
             self._shown = True
             self._out.write(f"\r\x1b[K{escaped(text)[: width() - 1]}")
             self._out.flush()
@@ -61,23 +65,14 @@ class Ticker:
             self._out.flush()
 
 
-@contextmanager
-def ticker() -> Iterator[Ticker | None]:
-    """Yield a Ticker, or None if stderr is not a terminal."""
-    if not sys.stderr.isatty():
-        yield None
-        return
-    shown = Ticker(sys.stderr)
-    try:
-        yield shown
-    finally:
-        shown.close()
+def ticker() -> closing[Ticker]:
+    """Return a Ticker on stderr, for a `with` block."""
+    return closing(Ticker(sys.stderr))
 
 
 def progress[T](results: Iterable[T], label: Callable[[T], str]) -> Iterator[T]:
     """Pass results on as they come, and show the label of the latest one on stderr."""
     with ticker() as tick:
         for result in results:
-            if tick:
-                tick.show(label(result))
+            tick.show(label(result))
             yield result

@@ -87,7 +87,7 @@ def _run_seeds(
             count=total,
             executor=executor,
             stop_at_failure=not keep_going,
-            progress=(lambda n: tick.show(f"{what}{n:,} of {total:,} seeds")) if tick else None,
+            progress=lambda n: tick.show(f"{what}{n:,} of {total:,} seeds"),
         )
     if result.interrupted:
         text = f"interrupted after {result.seeds:,} of {total:,} seeds: {task.protocol}"

@@ -63,8 +63,7 @@ def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bo
     results: list[MutantResult] = []
     with progress_display.ticker() as tick:
         for mutant in (mutant for protocol in protocols for mutant in find_mutants(protocol)):
-            if tick:
-                tick.show(f"{mutant.protocol}: {mutant.name}")
+            tick.show(f"{mutant.protocol}: {mutant.name}")
             by_seeds = mutant.found_by == "seeds"
             results.append(_by_seeds(mutant) if by_seeds else _by_checker(mutant, options))
     return report_mutants(results, json)

@@ -61,7 +61,7 @@ def check_spec_file(
         check_spec_trace_name(trace)
     state = target.state()
     with progress_display.ticker() as tick:
-        result = check_spec(state, progress=progress_on(tick) if tick else None, **options)
+        result = check_spec(state, progress=progress_on(tick), **options)
     if trace is not None:
         target.write_trace(trace, result.violation)
 

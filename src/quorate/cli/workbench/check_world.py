@@ -42,9 +42,7 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
     """
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
     with checking_determinism(Task.of(header)), progress_display.ticker() as tick:
-        result = check(
-            world, header=header, progress=progress_on(tick) if tick else None, **options
-        )
+        result = check(world, header=header, progress=progress_on(tick), **options)
     unchecked = unchecked_in_file(header.protocol, world)
     result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked))
 

@@ -141,8 +141,7 @@ def _wait(connection: Connection, stopwatch: Stopwatch, timeout_s: float) -> boo
         while not connection.poll(POLL_S):
             if stopwatch.sample() > timeout_s:
                 return False
-            if tick:
-                tick.show(f"grading for {time.monotonic() - began:.0f} s")
+            tick.show(f"grading for {time.monotonic() - began:.0f} s")
     return True
 
 

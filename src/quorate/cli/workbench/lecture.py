@@ -161,13 +161,12 @@ def _check(chosen: tuple[Claim, ...], in_short: bool, json: bool) -> int:
 
 
 def _run(
-    chosen: tuple[Claim, ...], in_short: bool, tick: progress_display.Ticker | None, quiet: bool
+    chosen: tuple[Claim, ...], in_short: bool, tick: progress_display.Ticker, quiet: bool
 ) -> Iterator[dict[str, Any]]:
     """Check claims one after the other, and report each."""
     chapter = ""
     for number, claim in enumerate(chosen, start=1):
-        if tick:
-            tick.show(f"{claim.name}: {number} of {len(chosen)}")
+        tick.show(f"{claim.name}: {number} of {len(chosen)}")
         found = claim.findings()
         if not quiet and in_short:
             if chapter_of(claim.section) != chapter:

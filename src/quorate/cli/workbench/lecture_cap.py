@@ -71,8 +71,7 @@ def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
     transcripts = []
     with progress_display.ticker() as tick:
         for seed in range(runs):
-            if tick:
-                tick.show(f"run {seed + 1} of {runs}")
+            tick.show(f"run {seed + 1} of {runs}")
             transcripts.append(
                 run(run_all(plan, seed))
                 if live

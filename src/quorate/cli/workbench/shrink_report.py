@@ -26,10 +26,7 @@ def try_to_shrink(trace: Trace) -> Shrunk | None:
     with progress_display.ticker() as tick:
         try:
             return shrink(
-                trace,
-                (lambda runs, steps: tick.show(f"shrinking: {steps} steps left, {runs} runs"))
-                if tick
-                else None,
+                trace, lambda runs, steps: tick.show(f"shrinking: {steps} steps left, {runs} runs")
             )
         except (UsageError, KeyboardInterrupt) as error:
             terminal.warn(f"not shrunk: {str(error) or 'interrupted'}")

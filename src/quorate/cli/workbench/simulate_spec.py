@@ -33,9 +33,7 @@ def simulate_spec_file(
             seeds,
             steps_max=steps_max or STEPS_MAX,
             shrink=shrink,
-            progress=(lambda done: tick.show(f"{done:,} of {len(seeds):,} walks"))
-            if tick
-            else None,
+            progress=lambda done: tick.show(f"{done:,} of {len(seeds):,} walks"),
         )
     violation = walks.violation
     if trace is not None:
