@@ -9,7 +9,7 @@ from quorate._platform import shell
 from quorate._util.parameters import Argument, Option
 from quorate._util.terminal import warn, width, wrapped
 from quorate.errors import UsageError
-from quorate.kernel import Header
+from quorate.kernel import Header, Network
 from quorate.kernel.parameters import unquoted
 from quorate.workbench.listing import print_steps
 lazy from quorate.kernel import Trace
@@ -26,6 +26,11 @@ lazy from quorate.workbench.traces.text_explanation import explanation_text
 PROTOCOL_HELP = "A name from `quorate protocols`, 2pc, 3pc, or your own FILE.py."
 
 ProtocolName = Annotated[str, Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")]
+AnyProtocol = Annotated[str | None, Argument(metavar="PROTOCOL", help=PROTOCOL_HELP)]
+StatesMax = Annotated[int, Option(min=1, help="Stop after this many states.")]
+NetworkModel = Annotated[
+    Network | None, Option(help="The network model. Default: the model that the world defines.")
+]
 
 Settings = Annotated[
     list[str], Option("--set", metavar="NAME=VALUE", help="Change a setting; repeatable.")

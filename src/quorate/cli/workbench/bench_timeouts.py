@@ -16,7 +16,7 @@ from quorate.workbench.studies.paxos_timeouts import (
     DecisionTimes,
     sweep,
 )
-from quorate.workbench.studies.plots import check_can_plot, log_log
+from quorate.workbench.studies.plots import log_log, plot_option
 
 
 class TimeoutFigures(msgspec.Struct, frozen=True):
@@ -31,12 +31,7 @@ class TimeoutFigures(msgspec.Struct, frozen=True):
 def timeouts_command(
     seeds: Annotated[int, Option(min=10, help="The number of runs for each timeout.")] = SEEDS,
     plot: Annotated[
-        Path | None,
-        Option(
-            metavar="FILE",
-            help="Plot the time to a decision against the timeout, as .svg, .png or .pdf.",
-            callback=check_can_plot,
-        ),
+        Path | None, plot_option("Plot the time to a decision against the timeout")
     ] = None,
     json: Json = False,
 ) -> int:

@@ -8,7 +8,7 @@ import msgspec
 
 from quorate._util import progress_display, terminal
 from quorate._util.parameters import Json, Option
-from quorate.workbench.studies.plots import check_can_plot, picture
+from quorate.workbench.studies.plots import picture, plot_option
 from quorate.workbench.studies.uniformity_cost import (
     HANDLE_US,
     MESSAGES,
@@ -31,14 +31,7 @@ class UniformityFigures(msgspec.Struct, frozen=True):
 
 def uniformity_command(
     seeds: Annotated[int, Option(min=1, help="The number of runs for each protocol.")] = SEEDS,
-    plot: Annotated[
-        Path | None,
-        Option(
-            metavar="FILE",
-            help="Plot the latency of a sender, as .svg, .png or .pdf.",
-            callback=check_can_plot,
-        ),
-    ] = None,
+    plot: Annotated[Path | None, plot_option("Plot the latency of a sender")] = None,
     json: Json = False,
 ) -> int:
     """Compare the cost of uniform and non-uniform atomic broadcast, and of consensus per message.

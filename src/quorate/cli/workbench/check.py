@@ -2,12 +2,11 @@
 
 from typing import Annotated, Any
 
-from quorate._util.parameters import Argument, Json, Option
+from quorate._util.parameters import Json, Option
 from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
-from quorate.kernel import Network
 from quorate.protocols import names
 from quorate.workbench import display
 from quorate.workbench.modelcheck.search import STATES_MAX
@@ -18,10 +17,6 @@ lazy from quorate.cli.workbench.spec_mutants import check_spec_mutants
 
 MEMORY_MAX_BYTES = 4_000_000_000
 
-Protocol = Annotated[
-    str | None,
-    Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP),
-]
 WorldName = Annotated[
     str | None,
     Option(metavar="NAME", help="The world to check. Default: small if it exists, otherwise main."),
@@ -33,7 +28,6 @@ Mutants = Annotated[
         help="Check that each mutant of PROTOCOL, or of all protocols, violates its property.",
     ),
 ]
-StatesMax = Annotated[int, Option(min=1, help="Stop after this many states.")]
 DepthMax = Annotated[int, Option(min=0, help="Stop at this depth; 0 means no limit.")]
 MemoryMax = Annotated[
     int, size_option("Stop at this much memory; 0: no limit.", show_default="4GB")
@@ -48,12 +42,10 @@ Reduce = Annotated[
 
 
 def check_command(
-    protocol: Protocol = None,
+    protocol: display.AnyProtocol = None,
     world: WorldName = None,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
-    network: Annotated[
-        Network | None, Option(help="The network model. Default: the model that the world defines.")
-    ] = None,
+    network: display.NetworkModel = None,
     crashes: Annotated[
         int | None,
         Option(
@@ -72,7 +64,7 @@ def check_command(
     keep_going: Annotated[
         bool, Option("--keep-going", help="Continue after the first violation.")
     ] = False,
-    states_max: StatesMax = STATES_MAX,
+    states_max: display.StatesMax = STATES_MAX,
     depth_max: DepthMax = 0,
     memory_max: MemoryMax = MEMORY_MAX_BYTES,
     trace: display.TraceFile = None,

@@ -33,7 +33,6 @@ Inputs = Annotated[
         help="Analyze one initial configuration for each value of this setting.",
     ),
 ]
-StatesMax = Annotated[int, Option(min=1, help="Stop after this many states.")]
 Stages = Annotated[
     int,
     Option(min=0, help="Run the FLP adversary, which prevents a decision for this many stages."),
@@ -49,10 +48,8 @@ def flp_command(
     world: WorldName = None,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     inputs: Inputs = None,
-    network: Annotated[
-        Network | None, Option(help="The network model. Default: the model that the world defines.")
-    ] = None,
-    states_max: StatesMax = STATES_MAX,
+    network: display.NetworkModel = None,
+    states_max: display.StatesMax = STATES_MAX,
     stages: Stages = 0,
     point: Point = False,
     trace: display.TraceFile = None,

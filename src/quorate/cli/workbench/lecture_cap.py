@@ -17,7 +17,7 @@ from quorate.workbench.studies.cap.experiment import (
 )
 from quorate.workbench.studies.cap.live import run_all
 from quorate.workbench.studies.cap.stores import STORES
-from quorate.workbench.studies.plots import check_can_plot, picture
+from quorate.workbench.studies.plots import picture, plot_option
 
 Live = Annotated[bool, Option("--live", help="For cap: use real processes and disks.")]
 Runs = Annotated[
@@ -25,12 +25,7 @@ Runs = Annotated[
     Option(min=1, help="For cap: the number of runs. Default: 10, or 1 with --live."),
 ]
 Plot = Annotated[
-    Path | None,
-    Option(
-        metavar="FILE",
-        help="For cap: plot the fraction of calls that got a response, as .svg, .png or .pdf.",
-        callback=check_can_plot,
-    ),
+    Path | None, plot_option("For cap: plot the fraction of calls that got a response")
 ]
 
 RUNS = 10

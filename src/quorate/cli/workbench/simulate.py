@@ -6,7 +6,7 @@ from typing import Annotated, Any
 import msgspec
 
 from quorate._util import terminal
-from quorate._util.parameters import Argument, Json, Option
+from quorate._util.parameters import Json, Option
 from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
 from quorate.cli.workbench.check_spec import spec_in
@@ -37,7 +37,6 @@ LINES_DRAWN = 40
 MUTANT_SEEDS = 1_000
 
 
-Protocol = Annotated[str | None, Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP)]
 Everything = Annotated[
     bool, Option("--all", help="Simulate all protocols, and divide the seeds among them.")
 ]
@@ -92,7 +91,7 @@ StepsMax = Annotated[
 
 
 def simulate_command(
-    protocol: Protocol = None,
+    protocol: display.AnyProtocol = None,
     everything: Everything = False,
     world: WorldName = "main",
     seed: Seed = None,

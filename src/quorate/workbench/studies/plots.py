@@ -9,17 +9,19 @@ from typing import Any
 lazy import matplotlib as mpl
 lazy from matplotlib.figure import Figure
 
+from quorate._util.parameters import Option
 from quorate.errors import UsageError
 
 
-def check_can_plot(path: Path | None) -> Path | None:
-    """Return `path`, or raise UsageError if a plot is requested and matplotlib is missing.
+def plot_option(summary: str) -> Any:
+    """Declare `--plot`. Without matplotlib, it fails before a long measurement begins."""
 
-    The `--plot` options use this callback, so that they fail before a long measurement begins.
-    """
-    if path is not None and find_spec("matplotlib") is None:
-        raise UsageError("--plot requires matplotlib; run: pip install 'quorate[lab]'")
-    return path
+    def check(path: Path | None) -> Path | None:
+        if path is not None and find_spec("matplotlib") is None:
+            raise UsageError("--plot requires matplotlib; run: pip install 'quorate[lab]'")
+        return path
+
+    return Option(metavar="FILE", help=f"{summary}, as .svg, .png or .pdf.", callback=check)
 
 
 @contextmanager
