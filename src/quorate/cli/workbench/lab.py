@@ -8,6 +8,7 @@ from typing import Annotated
 
 from quorate._platform import shell
 from quorate._util import terminal
+from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.units import time_option
 from quorate.cli.workbench.lab_worker import LabWorker, SolutionError
@@ -69,12 +70,10 @@ def start_command(
                 f"{path} already exists; move it, or choose another directory with --dir"
             )
 
-    try:
+    with explain_os_errors(f"cannot write to {folder}"):
         folder.mkdir(parents=True, exist_ok=True)
         for path, text in files.items():
             path.write_text(text, "utf-8")
-    except OSError as error:
-        raise UsageError(f"cannot write to {folder}: {error.strerror}") from error
 
     if json:
         return terminal.print_json({"lab": lab.name, "files": list(map(str, files))})
@@ -135,10 +134,8 @@ def grade_command(
     else:
         _print_ending(report)
     if junit is not None:
-        try:
+        with explain_os_errors(f"cannot write {junit}"):
             junit.write_bytes(report.to_junit())
-        except OSError as error:
-            raise UsageError(f"cannot write {junit}: {error.strerror}") from error
     return 0 if report.passed else 1
 
 

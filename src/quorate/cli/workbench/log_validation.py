@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.files import explain_os_errors
 from quorate._util.input_limits import (
     JSON_DEPTH_MAX,
     RECORDING_BYTES_MAX,
@@ -45,7 +46,8 @@ def follow_log(
         )
     given = display.parse_settings(settings)
     state: Any = configured(spec, given)  # type: ignore[arg-type]
-    lines = _read(log)  # read only once, because the file may be a pipe
+    with explain_os_errors(f"cannot read {log}"):  # read only once, because the file may be a pipe
+        lines = read_input(log, RECORDING_BYTES_MAX).splitlines()
     found = validate_log(state, _objects(log, lines), unlogged=unlogged)
 
     if json:
@@ -79,14 +81,6 @@ def follow_log(
         print()
         terminal.say(f"Not checked, because only invariants are: {', '.join(found.unchecked)}.")
     return found.exit_code
-
-
-def _read(log: Path) -> list[bytes]:
-    """Return the lines of a log."""
-    try:
-        return read_input(log, RECORDING_BYTES_MAX).splitlines()
-    except OSError as error:
-        raise UsageError(f"cannot read {log}: {error.strerror}") from error
 
 
 def _objects(log: Path, lines: Sequence[bytes]) -> Iterator[tuple[int, dict[str, Any]]]:
