@@ -72,14 +72,8 @@ def doctor_command(
         return AsyncClient(where, namespace=namespace, timeout=timeout)
 
     examination = asyncio.run(check_up(target, connect, verifies=True, database=source))
-    findings = examination.findings
-
-    if json:
-        terminal.print_json(findings)
-    elif findings:
-        _print_findings(findings)
-    elif not examination.covers_store:
-        terminal.say("✓ No job or object has a problem. Check the store with its own tools.")
+    if not examination.covers_store:
+        all_clear = "No job or object has a problem. Check the store with its own tools."
     else:
         reports = {report.node: report for report in examination.reports}
         leader = next((node for node, report in reports.items() if report.leads), "none")
@@ -88,8 +82,8 @@ def doctor_command(
             if len(reports) > 1
             else "the store responds"
         )
-        terminal.say(f"✓ {who}, and nothing is wrong.")
-    return 0 if all(finding.is_warning for finding in findings) else 1
+        all_clear = f"{who}, and nothing is wrong."
+    return _report(examination.findings, all_clear, json)
 
 
 def _check_database(url: str, json: bool) -> int:
@@ -99,17 +93,18 @@ def _check_database(url: str, json: bool) -> int:
         Finding(FindingCode.UNSUITABLE_DATABASE, problem.reason, problem.remedy)
         for problem in problems
     ]
+    return _report(findings, "This database can take part in two-phase commit.", json)
+
+
+def _report(findings: Sequence[Finding], all_clear: str, json: bool) -> int:
+    """Print the findings, or the `all_clear` if there are none. Returns the exit code."""
     if json:
         terminal.print_json(findings)
-    elif findings:
-        _print_findings(findings)
+    elif not findings:
+        terminal.say(f"✓ {all_clear}")
     else:
-        terminal.say("✓ This database can take part in two-phase commit.")
-    return 1 if findings else 0
-
-
-def _print_findings(findings: Sequence[Finding]) -> None:
-    for finding in findings:
-        mark = "!" if finding.is_warning else "✗"
-        print(terminal.wrapped(f"{mark} {finding.problem}", "  "))
-        print(terminal.wrapped(f"  → {finding.remedy}", "    "))
+        for finding in findings:
+            mark = "!" if finding.is_warning else "✗"
+            print(terminal.wrapped(f"{mark} {finding.problem}", "  "))
+            print(terminal.wrapped(f"  → {finding.remedy}", "    "))
+    return 0 if all(finding.is_warning for finding in findings) else 1

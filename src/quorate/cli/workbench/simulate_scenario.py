@@ -51,7 +51,8 @@ def play(task: Task, name: str, seed: int | None, path: Path | None, json: bool)
     run = _played(task, world, scenario, seed)
     assert run.trace is not None  # a scenario is traced
     shown = (run.violated or "").partition(" (")[0] == scenario.violates
-    contrast = _contrast(task, world, scenario, run) if scenario.instead and shown else None
+    instead = scenario.instead
+    contrast = _run(task, world, scenario, run.seed, instead) if instead and shown else None
 
     if path is not None:
         display.write_trace(run.trace, path)
@@ -90,12 +91,6 @@ def _run(
     settings = {**scenario.settings, **task.fault_settings, **more}
     faults = Faults().with_settings(settings)
     return simulate(world, seed=seed, faults=faults, header=task.header(), acts=scenario.acts)
-
-
-def _contrast(
-    task: Task, world: World, scenario: Scenario, run: SimulationResult
-) -> SimulationResult:
-    return _run(task, world, scenario, run.seed, scenario.instead)
 
 
 def _tell(
