@@ -25,6 +25,7 @@ from quorate.admin.backups.restore import (
 )
 from quorate.admin.setup.cluster_init import init_embedded
 from quorate.admin.store_admin import admin_of
+from quorate.cli.conflicts import reject_together
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.init import Insecure, print_embedded, print_next_steps, print_replicas
@@ -120,10 +121,8 @@ def backup_command(
         raise UsageError(f"no such directory: {file.parent}")
     if not os.access(file.parent, os.W_OK):  # find out before the store is retired
         raise UsageError(f"cannot write the backup to {file.parent}: permission denied")
-    if survivor and retire:
-        raise UsageError("--retire needs a running store, so it cannot be combined with --survivor")
-    if partial and (survivor or retire):
-        raise UsageError("--partial cannot be combined with --survivor or --retire")
+    reject_together("--retire", "--survivor", "it needs a running store")
+    reject_together("--partial", "--survivor --retire")
 
     if survivor:
         info = _salvage(survivor, file)

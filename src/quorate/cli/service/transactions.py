@@ -11,6 +11,7 @@ from click.exceptions import Exit
 from quorate._util import terminal
 from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Json, Option
+from quorate.cli.conflicts import reject_together
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import UNAVAILABLE, fail
@@ -150,8 +151,7 @@ def resolve_command(
     participant may have committed, inspect it, and decide with --commit or --rollback. Your
     decision is recorded, and is rejected if it contradicts the store or a database.
     """
-    if commit and rollback:
-        raise UsageError("pass either --commit or --rollback, not both")
+    reject_together("--commit", "--rollback")
     wanted = Outcome.COMMITTED if commit else Outcome.ABORTED if rollback else None
     others = read_participants(directories, participants)
     with _coordinator(

@@ -3,9 +3,10 @@
 from typing import Annotated, Any
 
 from quorate._util.parameters import Json, Option
+from quorate.cli.conflicts import reject_options, reject_together
 from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
-from quorate.cli.workbench.spec_target import SpecTarget, reject_options
+from quorate.cli.workbench.spec_target import ONLY_FOR_ACTORS, SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import names
 from quorate.workbench import display
@@ -84,30 +85,18 @@ def check_command(
     given = display.parse_settings(settings)
 
     if protocol is not None and (spec := spec_in(protocol)) is not None:
-        reject_options(
-            {
-                "--world": world,
-                "--network": network,
-                "--crashes": crashes is not None,
-                "--reduce": reduce,
-            }
-        )
+        reject_options("--world --network --crashes --reduce", ONLY_FOR_ACTORS)
         target = SpecTarget(protocol, spec, given, mutant)
         how = {**limits, "keep_going": keep_going, "symmetry": symmetry}
         if not mutants:
             return check_spec_file(target, how, trace, json)
-        reject_options({"--mutant": mutant, "--trace": trace}, "cannot be combined with --mutants")
+        reject_together("--mutants", "--mutant --trace")
         return check_spec_mutants(target, how, json)
 
     options: dict[str, Any] = {**limits, "reduce": reduce}
     if mutants:
-        others = (mutant, world, given, trace, network, keep_going, symmetry)
-        if any(others) or crashes is not None:
-            raise UsageError(
-                "--mutants checks each mutant in its own world, so it cannot be combined "
-                "with --mutant, --world, --set, --trace, --network, --crashes, --keep-going "
-                "or --symmetry"
-            )
+        others = "--mutant --world --set --trace --network --crashes --keep-going --symmetry"
+        reject_together("--mutants", others, "each mutant runs in its own world")
         return check_mutants((with_mutants(protocol),) if protocol else names(), options, json)
 
     if protocol is None:

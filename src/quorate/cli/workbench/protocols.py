@@ -5,7 +5,7 @@ from typing import Annotated, Any
 
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
-from quorate.errors import UsageError
+from quorate.cli.conflicts import reject_together
 from quorate.kernel import Kind
 from quorate.kernel.cost import QUANTITIES, formulas, sentence
 from quorate.protocols import (
@@ -58,8 +58,7 @@ def show(
 ) -> None:
     """Describe a protocol: roles, messages, guarantees, cost, and a failure-free run."""
     found = find(protocol)
-    if source and json:
-        raise UsageError("--source and --json cannot be combined")
+    reject_together("--source", "--json")
     if source:
         return print(
             "\n\n".join(path.read_text(encoding="utf-8") for path in sources(found)), end=""

@@ -7,13 +7,14 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.parameters import Json, Option
+from quorate.cli.conflicts import reject_options, reject_together
 from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.cli.workbench.simulate_scenario import LIST, list_scenarios, play
-from quorate.cli.workbench.spec_target import SpecTarget, reject_options
+from quorate.cli.workbench.spec_target import ONLY_FOR_ACTORS, SpecTarget
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.kernel.handler_coverage import noted
@@ -125,54 +126,33 @@ def simulate_command(
 
     If the file contains a specification, each seed is a random walk through its states.
     """
-    if seeds is not None and not (seed is None and scenario is None):
-        raise UsageError("--seeds cannot be combined with --seed or --scenario")
     if (protocol is None) != everything:
         raise UsageError("exactly one of PROTOCOL and --all is required")
-    if shrinking and (mutants or scenario):
-        raise UsageError("--shrink cannot be combined with --mutants or --scenario")
-    if (jobs > 1 or dask) and not (seed is None and scenario is None):
-        raise UsageError(
-            "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
-            "single run"
-        )
-    if jobs > 1 and dask:
-        raise UsageError("--jobs cannot be combined with --dask; start more Dask workers instead")
-    if waves and (everything or mutants or scenario):
-        raise UsageError("--waves cannot be combined with --all, --mutants or --scenario")
+    for flag in "--seeds", "--jobs", "--dask":
+        reject_together(flag, "--seed --scenario", "those make a single run")
+    reject_together("--shrink", "--mutants --scenario")
+    reject_together("--jobs", "--dask", "start more Dask workers instead")
+    reject_together("--waves", "--all --mutants --scenario")
 
     protocol = protocol and full_name(protocol)
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
-        reject_options(
-            {
-                "--world": world != "main",
-                "--calm": calm,
-                "--waves": waves,
-                "--keep-going": keep_going,
-                "--jobs": jobs > 1,
-                "--dask": dask,
-                "--adversary": adversaries,
-                "--scenario": scenario,
-            }
-        )
+        for_actors = "--world --calm --waves --keep-going --jobs --dask --adversary --scenario"
+        reject_options(for_actors, ONLY_FOR_ACTORS)
+        reject_together("--mutants", "--mutant --trace")
         target = SpecTarget(protocol, spec, given, mutant)
         count = seeds or (MUTANT_SEEDS if mutants else SEEDS)
         walks = range(count) if seed is None else range(seed, seed + 1)
-        return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
+        if mutants:
+            return simulate_spec_mutants(target, walks, steps_max or STEPS_MAX, json)
+        return simulate_spec_file(target, walks, steps_max, shrinking is not False, trace, json)
 
-    reject_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
-    special = bool(adversaries or scenario or seed is not None or mutant or world != "main")
-    if mutants and (special or given or calm or trace):
-        raise UsageError(
-            "--mutants runs each mutant in its own world, so it cannot be combined with "
-            "--mutant, --world, --set, --seed, --scenario, --adversary, --calm or --trace"
-        )
-    if everything and special:
-        raise UsageError(
-            "--all runs the main world of each protocol, so it cannot be combined with "
-            "--mutant, --world, --seed, --scenario or --adversary"
-        )
+    reject_options("--steps-max", "applies only to specifications, not to actors")
+    of_one_world = "--mutant --world --seed --scenario --adversary"
+    reject_together(
+        "--mutants", f"{of_one_world} --set --calm --trace", "each mutant has its world"
+    )
+    reject_together("--all", of_one_world, "it runs the main world of each protocol")
 
     if mutants:
         some = names() if protocol is None else (with_mutants(protocol),)
@@ -197,23 +177,6 @@ def simulate_command(
         return run_and_report(
             tasks, seeds or SEEDS, running, keep_going, shrinking is not False, trace, json
         )
-
-
-def _walks(
-    target: SpecTarget,
-    seeds: range,
-    steps_max: int | None,
-    mutants: bool,
-    shrinking: bool,
-    trace: Path | None,
-    json: bool,
-) -> int:
-    if not mutants:
-        return simulate_spec_file(target, seeds, steps_max, shrinking, trace, json)
-    reject_options(
-        {"--mutant": target.mutant, "--trace": trace}, "cannot be combined with --mutants"
-    )
-    return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)
 
 
 def _task(

@@ -13,6 +13,8 @@ lazy from quorate.workbench.modelcheck.specs.result import SpecVerdict
 lazy from quorate.workbench.modelcheck.specs.steps import Step
 lazy from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
 
+ONLY_FOR_ACTORS = "applies only to actors, not to specifications"
+
 
 class SpecTarget:
     """A specification in the file that `target` names, as FILE.py or FILE.py:Name."""
@@ -77,12 +79,3 @@ class SpecTarget:
             stutters=violation.stutters if violation else False,
         )
         write_spec_trace(trace, steps, path)
-
-
-def reject_options(
-    given: Mapping[str, object], why: str = "applies only to actors, not to specifications"
-) -> None:
-    """Raise UsageError if any option was given. `given` maps option names to their values."""
-    for name, value in given.items():
-        if value:
-            raise UsageError(f"{name} {why}; remove it")
