@@ -8,7 +8,7 @@ from typing import Annotated, Any, NamedTuple
 from click.exceptions import Exit
 
 from quorate._util import terminal
-from quorate._util.escaping import escaped
+from quorate._util.escaping import escaped, shortened
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.databases import exit_on_database_error, read_source
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
@@ -272,5 +272,4 @@ def _data(listed: _Listed) -> dict[str, Any]:
 
 def _shown(text: str) -> str:
     """Escape stored text. Keys and errors often quote what an application's users have typed."""
-    text = text if len(text) <= TEXT_MAX else text[:TEXT_MAX] + "…"
-    return escaped(text)
+    return escaped(shortened(text, TEXT_MAX))

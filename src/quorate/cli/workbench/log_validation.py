@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.escaping import shortened
 from quorate._util.files import explain_os_errors
 from quorate._util.input_limits import (
     JSON_DEPTH_MAX,
@@ -67,7 +68,7 @@ def follow_log(
     name = f"{target.partition(':')[0]}, {spec.__name__}"
     if found.line:
         line = lines[found.line - 1].decode(errors="replace")
-        print(f"{found.line:4}  {_short(line.strip(), terminal.width() - 6)}\n")
+        print(f"{found.line:4}  {shortened(line.strip(), terminal.width() - 6)}\n")
         _print_mismatch(found, name, everything)
     elif found.stop_reason:
         terminal.say(f"Unknown: there are more than {found.stop_reason}.")
@@ -112,7 +113,7 @@ def _print_mismatch(found: Validation, name: str, everything: bool) -> None:
     print()
     assert found.before is not None
     for change in changes(None, found.before):
-        print(terminal.wrapped(f"  {_short(change, CHARACTERS_SHOWN)}", "      "))
+        print(terminal.wrapped(f"  {shortened(change, CHARACTERS_SHOWN)}", "      "))
     if found.broken:
         return
 
@@ -120,12 +121,8 @@ def _print_mismatch(found: Validation, name: str, everything: bool) -> None:
     shown = found.moves if everything else found.moves[:MOVES_SHOWN]
     for number, move in enumerate(shown, start=1):
         details = move.unlike or [
-            _short(c, CHARACTERS_SHOWN) for c in changes(found.before, move.state)
+            shortened(c, CHARACTERS_SHOWN) for c in changes(found.before, move.state)
         ]
         listing.print_step(number, " | ".join((move.name, *details)))
     if len(shown) < len(found.moves):
         print(f"      … {len(found.moves) - len(shown)} more; --all prints them")
-
-
-def _short(text: str, most: int) -> str:
-    return text if len(text) <= most else text[: most - 1] + "…"
