@@ -1,8 +1,12 @@
-"""Waits that a signal can interrupt, and coroutines on a loop of their own."""
+"""Waits that a signal can interrupt, and the event loops of background threads."""
 
 import asyncio
+import contextlib
+import selectors
 import signal
+import socket
 import threading
+from unittest import mock
 
 import pytest
 
@@ -64,3 +68,55 @@ def test_a_coroutine_on_a_selector_loop_is_cancelled_with_its_caller() -> None:
 
     asyncio.run(main())
     assert ended.wait(HANG_S)
+
+
+@contextlib.contextmanager
+def loop_on_a_manual_clock(monkeypatch):
+    """Yield a thread's loop, the polls that reach the system, and the clock that spaces them."""
+    monkeypatch.setattr(threads, "clock", clock := mock.Mock(**{"now.return_value": 0.0}))
+    selector = selectors.DefaultSelector
+    with (
+        mock.patch.object(selector, "select", autospec=True, side_effect=selector.select) as polls,
+        contextlib.closing(threads.new_thread_loop(selector=True)) as loop,
+    ):
+        yield loop, polls, clock.now
+
+
+def test_a_busy_loop_polls_in_every_fourth_iteration(monkeypatch):
+    """The task yields 100 times in no time. With its start and its end, that is 102 iterations."""
+
+    async def yield_often():
+        for _ in range(100):
+            await asyncio.sleep(0)
+
+    with loop_on_a_manual_clock(monkeypatch) as (loop, polls, _):
+        loop.run_until_complete(yield_often())
+        assert [call.args[0] for call in polls.call_args_list].count(loop._selector) == 26
+
+
+def test_a_task_that_works_in_long_slices_does_not_starve_a_socket(monkeypatch):
+    """Each iteration takes 0.6 of the interval, so the second finds the data that has arrived."""
+
+    async def iterations_until_read():
+        loop.add_reader(reader, (is_read := asyncio.Event()).set)
+        writer.send(b"renewed")
+        for iteration in range(1, 100):
+            now.return_value += 0.6 * threads.POLL_S
+            await asyncio.sleep(0)
+            if is_read.is_set():
+                return iteration
+        return None
+
+    reader, writer = socket.socketpair()
+    with reader, writer, loop_on_a_manual_clock(monkeypatch) as (loop, _, now):
+        assert loop.run_until_complete(iterations_until_read()) == 3  # the task sees it one later
+
+
+def test_an_idle_loop_waits_for_its_sockets_at_once(monkeypatch):
+    """The clock stands still, so only the lack of work can make the loop poll."""
+    reader, writer = socket.socketpair()
+    with reader, writer, loop_on_a_manual_clock(monkeypatch) as (loop, _, _):
+        reader.setblocking(False)
+        receiving = loop.create_task(loop.sock_recv(reader, 10))
+        loop.call_soon(writer.send, b"response")
+        assert loop.run_until_complete(receiving) == b"response"
