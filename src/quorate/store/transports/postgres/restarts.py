@@ -23,8 +23,9 @@ STATISTICS_TIMEOUT_MS = 2_500
 """Before version 15, the statistics come from a collector, for which a query may wait for 10 s.
 That would exceed `connection.SILENCE_S` at each attempt, and so keep the store from opening."""
 
-RUN = "(date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint"
-"""An expression that identifies the run of the server."""
+RUN = "timestamptz_send(pg_postmaster_start_time())"
+"""Bytes that identify the run of the server. The server plans this expression for each request,
+and `date_part` with arithmetic would take several times as long."""
 
 _UNNAMED = "'run unknown'"
 _KEPT_COLUMNS = {
@@ -83,7 +84,7 @@ class RestartSql:
             f"AND pg_last_wal_replay_lsn() IS NULL AND timeline = {name}"
         )
 
-    def resumption(self, append: Append, chain: int, instance: str) -> str:
+    def resumption(self, append: Append, chain: int, instance: str, run: bytes) -> str:
         """Return the statements of `LogTable.resume`, for the `instance` that `check` selected."""
         # Only an epoch change can be appended to a head that is not intact. So the entry is sent as
         # a change to the present epoch, and the columns which that overwrites are put back.
@@ -93,12 +94,15 @@ class RestartSql:
             for column, kind in _KEPT_COLUMNS.items()
         )
         now_max_ms = "NULL" if append.now_max_ms is None else f"'{append.now_max_ms}'"
+        # The entry's id comes from the clock of `run`. A pooler may since have moved to a copy of
+        # the stopped server, which would then repeat the tokens of its original.
         # The lock comes first, so that of several processes only one finds the former instance.
         return (
             f"SELECT {self._schema}.quorate_lock('{self._store}', 'append');"
             f"SELECT {saved}, {self._schema}.quorate_append(store, {FORMAT}, epoch, "
             f"decode('{append.entry.hex()}', 'hex'), epoch, NULL, NULL, {now_max_ms}, '{{}}') "
             f"FROM {self._head} WHERE {self._own} AND chain = '{chain}' "
+            f"AND {RUN} = decode('{run.hex()}', 'hex') "
             f"AND instance <> '{instance}' AND {self._instance} = '{instance}';"
             f"UPDATE {self._head} SET {restored} "
             f"WHERE {self._own} AND txid = txid_current_if_assigned()"

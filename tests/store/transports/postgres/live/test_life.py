@@ -63,7 +63,7 @@ CONTROLS: dict[str, tuple[Patch, str, str]] = {
         "unharmed",
     ),
     "a reader leaves a read-only server": (
-        (sql_table, "_READ_IF_WRITABLE", replaced_by("encode({}, 'hex')")),
+        (sql_table, "POSTGRES_IS_WRITABLE", replaced_by("true")),
         "read_only_primary",
         "stale",
     ),

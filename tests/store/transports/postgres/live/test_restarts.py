@@ -146,17 +146,19 @@ def test_a_clean_restart_is_recognized_after_the_crash_of_a_session(server: Post
     assert not is_in_grace(url)
 
 
+@pytest.mark.parametrize("bytea_output", ["hex", "escape"])
 def test_a_connection_appends_only_in_the_run_of_the_server_that_it_has_read(
-    postgres_server: Postgres,
+    postgres_server: Postgres, bytea_output: str
 ) -> None:
     """Behind a pooler, it could otherwise write to a copy that lacks what the process has seen."""
     url = role_url(postgres_server.create_role_database())
     take_token(url)
 
     async def check(table: SqlTable) -> None:
+        await table.connection.execute(f"SET bytea_output = {bytea_output}")
         head = (await table.exchange(None)).head
         append = Append(b"entry", head.epoch)
-        table._run -= 1  # as if the server had started since
+        table._run = bytes(8)  # as if the server had started since
         assert not await table.append(append)
         assert not (await table.exchange(None, append)).appended
         assert await table.append(append)
@@ -176,7 +178,7 @@ def test_only_one_of_two_processes_appends_a_resumption(server: Postgres) -> Non
         resumption = Append(b"entry", before.epoch, before.epoch)
         heads = []
         for chain in before.chain + 1, before.chain, before.chain:
-            await table.query(table._restarts.resumption(resumption, chain, instance))
+            await table.query(table._restarts.resumption(resumption, chain, instance, table._run))
             heads.append((await table.exchange(None)).head)
         assert [head.is_intact for head in heads] == [False, True, True]
         assert heads[1].slot == heads[2].slot
@@ -196,7 +198,7 @@ def test_a_connection_resumes_only_the_run_of_the_server_that_it_has_read(server
     async def check(table: SqlTable) -> None:
         head = (await table.exchange(None)).head
         resumption = Append(b"entry", head.epoch, head.epoch)
-        table._run -= 1  # as if the server had started since
+        table._run = bytes(8)  # as if the server had started since
         for is_intact in False, True:  # the exchange reads the present run
             await table.resume(resumption, head.chain)
             assert (await table.exchange(None)).head.is_intact == is_intact
