@@ -521,6 +521,11 @@ async def test_the_largest_deletion_works_around_the_reserved_keys(site: Site) -
         await site.client.put("z", "")
         assert await site.client.delete_range(prefix="", limit=limit) == 10
 
+    await fill(site.client, 10)
+    command = quorate.KeyRange(prefix="").delete(previous=True)  # as `quorate del --previous` sends
+    result = await deletions.write_sparing_reserved(core_of(site.client), command, None)
+    assert len(result.previous) == 10
+
 
 @pytest.mark.usefixtures("small_limit")
 @on_site
