@@ -198,14 +198,12 @@ def test_a_range_needs_more_than_one_key(client: Client) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("prefix", "before", "deleted"), [("z", 0, 10_000), ("", 0, 10_000), ("", 6000, 9999)]
-)
+@pytest.mark.parametrize(("prefix", "before"), [("z", 0), ("", 0), ("", 6000)])
 def test_del_accepts_the_limit_that_its_help_advises(
-    tmp_path: Path, prefix: str, before: int, deleted: int
+    tmp_path: Path, prefix: str, before: int
 ) -> None:
     """There are 12,000 keys. An empty prefix takes a transaction if it has keys both before and
-    after Quorate's own, and that transaction counts as one of the 10,000."""
+    after Quorate's own, and that transaction must not count as one of the 10,000."""
     keys = [f"{'a' if number < before else 'z'}{number}" for number in range(12_000)]
     with LocalCluster(tmp_path, nodes=1, port=0) as own, own.client(timeout=HANG_S) as client:
         for first in range(0, 12_000, 4000):
@@ -213,5 +211,5 @@ def test_del_accepts_the_limit_that_its_help_advises(
         command = ["del", prefix, "--prefix", "--yes", "--limit", "10000"]
         command += ["--endpoints", own.connection_string, "--timeout", str(HANG_S)]
         assert run(command) == 0
-        assert client.count(prefix="") == 12_000 - deleted
+        assert client.count(prefix="") == 2000
         assert [run(command), run(command)] == [0, 1]
