@@ -128,6 +128,7 @@ def test_a_job_whose_body_never_runs_fails() -> None:
     assert isinstance(asyncio.run(error_of(generator)), InvalidType)
     assert isinstance(asyncio.run(error_of(async_generator)), InvalidType)
     assert asyncio.run(error_of(coroutine)) is None
+    assert asyncio.run(error_of(lambda: (n for n in [1, 2]))) is None  # only its result is lazy
 
 
 def test_a_generator_is_rejected_where_a_function_is_expected(client: Client) -> None:

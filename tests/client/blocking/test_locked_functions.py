@@ -75,6 +75,11 @@ def test_a_locked_coroutine_may_return_a_stream(client):
     assert asyncio.run(main()) == ["chunk"]
 
 
+def test_a_fenced_file_rejects_a_body_that_would_run_later(tmp_path):
+    with pytest.raises(UsageError, match="inside `fence_file`"):
+        fence_file(tmp_path / "report", Held(1))(lines)()
+
+
 def plain(function):
     return lambda: function()
 

@@ -509,3 +509,19 @@ def test_acquire_and_release_count_as_coroutine_functions() -> None:
     assert inspect.iscoroutinefunction(lock.acquire)
     assert inspect.iscoroutinefunction(lock.release)
     assert not lock.held
+
+
+@simulate(seeds=1)
+async def test_a_helper_sees_the_present_acquisition_and_not_a_released_one(world: World) -> None:
+    start_service(world)
+    async with AsyncClient() as client:
+        lock = client.lock("invoices")
+
+        async def token() -> int:
+            return lock.token
+
+        await lock.acquire()
+        await lock.release()
+        await lock.acquire()
+        assert await asyncio.create_task(token()) == lock.token > 0
+        await lock.release()
