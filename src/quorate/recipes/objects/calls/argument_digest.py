@@ -221,7 +221,7 @@ def _is_printable(cls: type) -> bool:
 
 def _is_data(value: Any, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
-    cls = type(value)
+    cls: Any = type(value)
     if isinstance(value, _SCALARS) or _is_printable(cls) or id(value) in seen:
         return True
     seen.add(id(value))
@@ -242,9 +242,10 @@ def _attributes(value: object) -> dict[str, object]:
     return stored | getattr(value, "__dict__", {})
 
 
-def _fields_of(value: object) -> list[_Field]:
+def _fields_of(value: Any) -> list[_Field]:
     """Return a record's fields, or else the attributes named after a constructor's parameters."""
-    if is_record(cls := type(value)):
+    cls: Any = type(value)
+    if is_record(cls):
         return _record_fields(cls)
     if not inspect.isfunction(cls.__init__):
         return []
