@@ -11,6 +11,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
+from django.db import connections
 
 from quorate._util.introspection import signature_of
 from quorate.client.async_client import core_of
@@ -137,9 +138,6 @@ def export_settings() -> None:
 
 def create_coordinator(client: Client) -> Coordinator:
     """Return the coordinator that the settings describe. Raises ImproperlyConfigured."""
-    from django.db import connections
-
-    from quorate.sql.two_phase.coordinator import Coordinator
 
     @functools.wraps(functools.partial(Coordinator, client))
     def create(databases: list[str] | None = None, **options: Any) -> Coordinator:
