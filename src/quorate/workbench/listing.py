@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from quorate._util.terminal import wrapped
+from quorate._util.terminal import say, wrapped
 
 
 def print_steps(
@@ -30,6 +30,15 @@ def print_steps(
 def print_step(number: int, line: str, mark: str = " ") -> None:
     """Print one step of a narration."""
     print(wrapped(f"{number:4}{mark} {line}", " " * 8))
+
+
+def print_replay(steps: int, difference: str | None, violated: str | None) -> None:
+    """Print the outcome of a replay, below its steps."""
+    print()
+    if difference:
+        say(f"The replay differs from the trace at {difference}")
+    else:
+        say(f"All {steps} steps have the recorded results: {violated or 'nothing'} is violated")
 
 
 def print_warnings(warnings: Iterable[str]) -> None:

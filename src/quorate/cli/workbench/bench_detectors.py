@@ -50,10 +50,7 @@ def detectors_command(
     results on any machine.
     """
     figures = measure(seeds)
-    if json:
-        terminal.print_json(figures)
-    else:
-        show(figures)
+    terminal.print_result(figures, show, json)
     return 0 if all(row.measured <= (row.limit or row.measured) for row in figures.rows) else 1
 
 

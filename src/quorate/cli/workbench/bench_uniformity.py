@@ -43,10 +43,7 @@ def uniformity_command(
     figures = UniformityFigures(NODES, seeds, MESSAGES, HANDLE_US, rows)
     if plot is not None:
         draw(rows, plot)
-    if json:
-        terminal.print_json(figures)
-    else:
-        show(figures)
+    terminal.print_result(figures, show, json)
     return 0 if all(a == b for row in rows for a, b in row.costs.values()) else 1
 
 

@@ -50,10 +50,7 @@ def impossible_command(
         if world or settings or inputs or trace:
             raise UsageError("options other than --json require a PROTOCOL")
         found = census()
-        if json:
-            terminal.print_json(found)
-        else:
-            show_census(found)
+        terminal.print_result(found, show_census, json)
         return 0 if found.survive == 0 else 1
 
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)

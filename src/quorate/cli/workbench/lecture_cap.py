@@ -54,10 +54,7 @@ def cap(runs: int | None, live: bool, plot: Path | None, json: bool) -> int:
     figures = measure(runs or (1 if live else RUNS), LIVE if live else Plan(), live)
     if plot is not None:
         draw(figures, plot)
-    if json:
-        terminal.print_json(figures)
-    else:
-        show(figures)
+    terminal.print_result(figures, show, json)
     return 0 if all(row.is_as_expected(figures.runs) for row in figures.rows) else 1
 
 

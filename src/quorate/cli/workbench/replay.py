@@ -153,12 +153,7 @@ def _replay_trace(
             print(step_text(explained_diagram(judged, world), step - 1, terminal.width()))
         else:
             display.print_run(judged, 0 if everything else LINES_DRAWN, shown, "--all prints them")
-        print()
-        if outcome.difference:
-            terminal.say(f"The replay differs from the trace at {outcome.difference}")
-        else:
-            verdict = f"{violated} is violated" if violated else "nothing is violated"
-            terminal.say(f"All {outcome.steps} steps have the recorded results: {verdict}")
+        listing.print_replay(outcome.steps, outcome.difference, violated)
 
     if outcome.difference:
         return 2

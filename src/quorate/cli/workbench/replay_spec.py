@@ -7,6 +7,7 @@ from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import allowed_file
+from quorate.workbench.listing import print_replay
 from quorate.workbench.modelcheck.specs.replay import replay_spec
 from quorate.workbench.modelcheck.specs.steps import print_spec_steps
 from quorate.workbench.modelcheck.specs.trace import SpecTrace, read_spec_trace
@@ -34,12 +35,7 @@ def replay_spec_file(path: Path, imports: list[str], written: Path | None, json:
         )
     else:
         print_spec_steps(steps, trace.loop)
-        print()
-        if difference:
-            terminal.say(f"The replay differs from the trace at {difference}")
-        else:
-            verdict = f"{violation.name} is violated" if violation else "nothing is violated"
-            terminal.say(f"All {len(steps) - 1} steps have the recorded results: {verdict}")
+        print_replay(len(steps) - 1, difference, violation.name if violation else None)
 
     if difference:
         return 2
