@@ -6,16 +6,18 @@
     ) -> int: ...
 
 The type may be str, int, float, bool, Path, an enum, a Literal, or a list of one of these, and may
-allow None. A parameter without a default is required.
+allow None. A parameter without a default is required. Options that several commands share are the
+fields of a NamedTuple, which each of those commands takes as one parameter.
 
 Typer does the same, but since 0.29 it loads pydantic to parse a single string, which nearly doubles
 the time that a client command takes. Its older releases fail with newer releases of click. This
 module uses only what click documents, so that it works with the version that an application has.
 """
 
+import functools
 import inspect
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from enum import Enum
 from pathlib import Path
 from types import NoneType, UnionType
@@ -80,20 +82,25 @@ class FunctionCommand(click.Command):
     """The command that calls a function. The function's docstring is its description."""
 
     def __init__(self, name: str, function: Callable[..., object], **settings: Any) -> None:
-        hints = annotations_of(function, include_extras=True)
         self._argument_help: list[tuple[str, str]] = []
-        parameters: list[click.Parameter] = []
-        for parameter in signature_of(function).parameters.values():
-            annotation, declaration = get_args(hints[parameter.name])
+        parameters = list(self._parameters_of(function))
+        callback, description = functools.partial(_call, function), inspect.getdoc(function)
+        super().__init__(name, callback=callback, params=parameters, help=description, **settings)
+
+    def _parameters_of(self, function: Callable[..., object]) -> Iterator[click.Parameter]:
+        hints = annotations_of(function, include_extras=True)
+        for name, parameter in signature_of(function).parameters.items():
+            if get_origin(hints[name]) is not Annotated:
+                yield from self._parameters_of(hints[name])
+                continue
+            annotation, declaration = get_args(hints[name])
             values = _ParameterValues(annotation, parameter.default)
             if isinstance(declaration, Argument):
-                metavar = declaration.metavar or parameter.name.upper()
+                metavar = declaration.metavar or name.upper()
                 self._argument_help.append((metavar, declaration.help))
-                parameters.append(_argument(parameter.name, metavar, declaration, values))
+                yield _argument(name, metavar, declaration, values)
             else:
-                parameters.append(_option(parameter.name, declaration, values))
-        description = inspect.getdoc(function)
-        super().__init__(name, callback=function, params=parameters, help=description, **settings)
+                yield _option(name, declaration, values)
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """List the arguments before the options."""
@@ -106,6 +113,16 @@ class FunctionCommand(click.Command):
         """Write the epilog without wrapping its lines, so that examples can be copied."""
         if self.epilog:
             formatter.write(f"\n{self.epilog}\n")
+
+
+def _call(function: Callable[..., object], /, **parsed: object) -> object:
+    """Call a command's function, or build a NamedTuple of its options."""
+    hints = annotations_of(function, include_extras=True)
+    arguments = {
+        name: parsed[name] if get_origin(hints[name]) is Annotated else _call(hints[name], **parsed)
+        for name in signature_of(function).parameters
+    }
+    return function(**arguments)
 
 
 class _PathType(click.Path):

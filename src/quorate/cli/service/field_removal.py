@@ -12,7 +12,7 @@ from quorate._util.sizes import format_count
 from quorate.admin.objects.field_removal import FieldRemoval, plan_removal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.object_check import CHECK_FAILED, import_class, selected_objects
-from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.options import Store
 from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
 from quorate.recipes.objects.maintenance.examination import ExaminationAborted
@@ -31,9 +31,7 @@ def remove_fields_command(
         Argument(metavar="NAME…", help="The objects. Default: all objects of the class."),
     ] = None,
     yes: Annotated[bool, Option(help="Confirm that the listed values may be lost.")] = False,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> int:
     """Delete the stored fields that a class does not have, with their values, types and defaults.
@@ -51,7 +49,7 @@ def remove_fields_command(
     with contextlib.redirect_stdout(sys.stderr):  # the module may print
         definition = import_class(target)
     failed: list[str] = []
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(store) as client:
         loop = loop_of(client)
         found = []
         for listed in selected_objects(client, names):

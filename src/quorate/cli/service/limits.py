@@ -8,7 +8,7 @@ from quorate._util import terminal
 from quorate._util.parameters import Argument, Json, Option
 from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
-from quorate.cli.service.options import Endpoints, Timeout
+from quorate.cli.service.options import WholeStore
 from quorate.cli.units import size_option
 
 
@@ -22,8 +22,7 @@ def limits_command(
     history_size: Annotated[
         int | None, size_option("Set the memory limit of the history, such as 64MiB.")
     ] = None,
-    endpoints: Endpoints = "",
-    timeout: Timeout = 5.0,
+    store: WholeStore = WholeStore(),
     json: Json = False,
 ) -> None:
     """Print the size and the limits of the store. Use the options to change the limits first.
@@ -31,7 +30,7 @@ def limits_command(
     The limits are part of the store: they apply to all replicas, and survive restarts.
     """
     is_change = (quota, history_changes, history_size) != (None, None, None)
-    with connect(endpoints, timeout, may_create=is_change, writes=is_change) as client:
+    with connect(store, may_create=is_change, writes=is_change) as client:
         if is_change:
             client.set_limits(
                 quota_bytes=quota, history_changes=history_changes, history_bytes=history_size
@@ -52,12 +51,11 @@ def limits_command(
 
 def compact_command(
     revision: Annotated[int, Argument(min=0, help="The oldest revision to keep.")],
-    endpoints: Endpoints = "",
-    timeout: Timeout = 5.0,
+    store: WholeStore = WholeStore(),
 ) -> None:
     """Discard the history before a revision.
 
     The store also does this automatically when the history reaches its limit.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(store) as client:
         client.compact(revision)

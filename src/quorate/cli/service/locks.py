@@ -16,7 +16,13 @@ from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
-from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
+from quorate.cli.service.options import (
+    Endpoints,
+    Namespace,
+    Store,
+    Timeout,
+    require_store,
+)
 from quorate.cli.units import time_option
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client
@@ -91,9 +97,7 @@ def locks_command(
         str | None,
         Option("--break", metavar="NAME", help="Take this lock away from its current holder."),
     ] = None,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> int:
     """List the processes that hold or are waiting for a lock, in queue order.
@@ -106,7 +110,7 @@ def locks_command(
     still be running. Breaking a lock is therefore safe only if you use fencing. Exits with 1 if the
     lock was not held.
     """
-    with connect(endpoints, timeout, namespace, writes=to_break is not None) as client:
+    with connect(store, writes=to_break is not None) as client:
         if to_break is not None:
             return _break(client, to_break, json)
         entries = client.locks()

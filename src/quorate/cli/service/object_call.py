@@ -14,7 +14,7 @@ from quorate._util.parameters import Argument, Json
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
 from quorate.cli.service.object_check import import_class
-from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.options import Store
 from quorate.errors import BadMessage, QuorateError, UsageError
 from quorate.recipes.objects.maintenance.control import not_found
 from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
@@ -33,9 +33,7 @@ def call_command(
         list[str] | None,
         Argument(metavar="JSON…", help="The command's arguments, each as JSON or as NAME=JSON."),
     ] = None,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> int:
     """Run one command of an existing object, and print its result as JSON.
@@ -53,7 +51,7 @@ def call_command(
         definition, command = _import_command(target)
         cls: type[Any] = definition.cls
         args, kwargs = command.parse_arguments(*_split(arguments or []))
-        with connect(endpoints, timeout, namespace) as client:
+        with connect(store) as client:
             opened = client.replicated(name, cls, create=False)
             try:
                 result = opened.call(command.method, *args, **kwargs)

@@ -21,7 +21,7 @@ from quorate.admin.objects.object_export import (
 from quorate.admin.objects.object_import import ImportEffect, import_object
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.options import Store
 from quorate.client.async_client import core_of
 from quorate.client.blocking.client import Client, async_client_of, loop_of
 from quorate.errors import UsageError
@@ -42,19 +42,14 @@ IMPORT_MESSAGES = {
 }
 
 
-def objects_command(
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
-    json: Json = False,
-) -> None:
+def objects_command(store: Store = Store(), json: Json = False) -> None:
     """List replicated objects and state machines, with the space that they take in the store.
 
     The total size includes the snapshot, the log, and any snapshot that is still being written. The
     subcommands show, call, export, import and delete act on a single object. The subcommand check
     compares objects with a new release of your class, and remove-fields completes a rollback.
     """
-    with connect(endpoints, timeout, namespace, writes=False) as client:
+    with connect(store, writes=False) as client:
         core = core_of(async_client_of(client))
         objects = loop_of(client).call(control.list_with_current_classes(core))
     if json:
@@ -78,13 +73,11 @@ def show_command(
     state: Annotated[
         bool, Option(help="Print the complete current state as JSON, and nothing else.")
     ] = False,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> None:
     """Verify an object, and show its class, its size and the beginning of its current state."""
-    with connect(endpoints, timeout, namespace, writes=False) as client:
+    with connect(store, writes=False) as client:
         if state:
             terminal.print_json(_run(client, name, control.current_state))
             return
@@ -128,9 +121,7 @@ def export_command(
         Path | None,
         Option(metavar="FILE", help="Read the object from this backup file instead of the store."),
     ] = None,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
 ) -> None:
     """Export the complete current state of an object as JSON. Your class is not needed for this.
 
@@ -142,9 +133,10 @@ def export_command(
         raise UsageError(f"{file} already exists; choose another file name")
 
     if backup is None:
-        with connect(endpoints, timeout, namespace, writes=False) as client:
+        with connect(store, writes=False) as client:
             export = _run(client, name, export_object)
     else:
+        namespace = store.namespace
         namespace = default_namespace() if namespace is None else checked_namespace(namespace)
         with exit_on_service_error(str(backup)), progress_on_stderr() as on_progress:
             export = export_from_backup(backup, qualified_name(namespace, name), on_progress)
@@ -168,9 +160,7 @@ def import_command(
             help="Overwrite changes that were made after the export, or replace a damaged object."
         ),
     ] = False,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> None:
     """Replace the state of an object with the state in an exported file.
@@ -185,7 +175,7 @@ def import_command(
     creates it from the file. Programs must then open it again.
     """
     export = read_export(file)
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(store) as client:
         result = _run(client, name, functools.partial(import_object, export=export, force=force))
     if json:
         terminal.print_json({"object": name, **asdict(result)})
@@ -203,9 +193,7 @@ def delete_command(
     yes: Annotated[
         bool, Option(help="Confirm that you want to delete the object's state permanently.")
     ] = False,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    store: Store = Store(),
     json: Json = False,
 ) -> None:
     """Delete an object and its state. Programs can no longer use their open copies of it."""
@@ -214,7 +202,7 @@ def delete_command(
             f"deleting the object {name!r} cannot be undone; save it with "
             "`quorate objects export`, and confirm with --yes"
         )
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(store) as client:
         _run(client, name, control.delete_object)
     if json:
         terminal.print_json({"object": name, "deleted": True})

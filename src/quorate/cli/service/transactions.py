@@ -3,8 +3,8 @@
 import contextlib
 import dataclasses
 import time
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Annotated, Any
+from collections.abc import Iterator, Sequence
+from typing import Annotated, Any, NamedTuple
 
 from click.exceptions import Exit
 
@@ -15,7 +15,7 @@ from quorate.cli.conflicts import reject_together
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import UNAVAILABLE, fail
-from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.options import Store
 from quorate.cli.service.participants import NamedDirectories, NamedParticipants, read_participants
 from quorate.client.blocking.client import loop_of
 from quorate.errors import UsageError
@@ -23,7 +23,6 @@ from quorate.sql.status import InDoubtStatus, decode_statuses
 from quorate.sql.two_phase.coordinator import Coordinator
 from quorate.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId
-from quorate.sql.two_phase.participant import AnyParticipant
 from quorate.sql.two_phase.recovery import Outcome, PreparedBranch
 from quorate.store.api.key_layout import STATUS_PREFIX
 
@@ -33,15 +32,22 @@ Id = Annotated[str, Argument(help="The id of the transaction, or the name of a b
 LogName = Annotated[str, Option(metavar="NAME", help="The decision log of the coordinators.")]
 
 
+class Resources(NamedTuple):
+    """The options that name databases and participants, and the log of their decisions."""
+
+    databases: NamedUrls = None
+    directories: NamedDirectories = None
+    participants: NamedParticipants = None
+    decision_log: LogName = DEFAULT_LOG
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether there is nothing to query."""
+        return not (self.databases or self.directories or self.participants)
+
+
 def list_command(
-    databases: NamedUrls = None,
-    directories: NamedDirectories = None,
-    participants: NamedParticipants = None,
-    decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
-    json: Json = False,
+    resources: Resources = Resources(), store: Store = Store(), json: Json = False
 ) -> None:
     """List the prepared transactions in databases and participants. This changes nothing.
 
@@ -53,15 +59,11 @@ def list_command(
     Without these options, the command shows the latest reports that running programs have written
     to the store during their recovery.
     """
-    urls = read_named_urls(databases)
-    others = read_participants(directories, participants)
-    if not (urls or others):
-        _list_reports(endpoints, namespace, timeout, json)
+    if resources.is_empty:
+        _list_reports(store, json)
         return
 
-    with _coordinator(
-        urls, others, decision_log, endpoints, namespace, timeout, writes=False
-    ) as coordinator:
+    with _coordinator(resources, store, writes=False) as coordinator:
         branches = coordinator.in_doubt()
     if json:
         terminal.print_json([_data(branch) for branch in branches])
@@ -72,15 +74,7 @@ def list_command(
 
 
 def show_command(
-    id: Id,
-    databases: NamedUrls = None,
-    directories: NamedDirectories = None,
-    participants: NamedParticipants = None,
-    decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
-    json: Json = False,
+    id: Id, resources: Resources = Resources(), store: Store = Store(), json: Json = False
 ) -> None:
     """Show the outcome of a transaction, and where it is still prepared.
 
@@ -90,10 +84,7 @@ def show_command(
     """
     transaction = TransactionId.parse(id)
     id = str(transaction or id)
-    others = read_participants(directories, participants)
-    with _coordinator(
-        read_named_urls(databases), others, decision_log, endpoints, namespace, timeout
-    ) as coordinator:
+    with _coordinator(resources, store) as coordinator:
         branches = [branch for branch in coordinator.in_doubt() if branch.id == id]
         outcome = branches[0].outcome if branches else coordinator.outcome(id)
     if json:
@@ -132,13 +123,8 @@ def resolve_command(
             "participant has committed.",
         ),
     ] = False,
-    databases: NamedUrls = None,
-    directories: NamedDirectories = None,
-    participants: NamedParticipants = None,
-    decision_log: LogName = DEFAULT_LOG,
-    endpoints: Endpoints = "",
-    namespace: Namespace = None,
-    timeout: Timeout = 5.0,
+    resources: Resources = Resources(),
+    store: Store = Store(),
     json: Json = False,
 ) -> int:
     """Finish a transaction as the store has decided, or abort it if it is undecided.
@@ -153,10 +139,7 @@ def resolve_command(
     """
     reject_together("--commit", "--rollback")
     wanted = Outcome.COMMITTED if commit else Outcome.ABORTED if rollback else None
-    others = read_participants(directories, participants)
-    with _coordinator(
-        read_named_urls(databases), others, decision_log, endpoints, namespace, timeout
-    ) as coordinator:
+    with _coordinator(resources, store) as coordinator:
         try:
             outcome = coordinator.resolve(id, adopt=adopt, outcome=wanted)
         except DatabaseUnsuitable as error:
@@ -170,28 +153,24 @@ def resolve_command(
 
 @contextlib.contextmanager
 def _coordinator(
-    urls: Mapping[str, str],
-    participants: Mapping[str, AnyParticipant],
-    decision_log: str,
-    endpoints: str,
-    namespace: str | None,
-    timeout: float,
-    *,
-    writes: bool = True,
+    resources: Resources, store: Store, *, writes: bool = True
 ) -> Iterator[Coordinator]:
-    if not (urls or participants):
+    if resources.is_empty:
         raise UsageError(
             "nothing to query; pass --database NAME=URL, --directory or --participant, "
             "or set QUORATE_DATABASES"
         )
-    with (
-        exit_on_database_error(urls.values()),
-        connect(endpoints, timeout, namespace, writes=writes) as client,
-    ):
+    urls = read_named_urls(resources.databases)
+    participants = read_participants(resources.directories, resources.participants)
+    with exit_on_database_error(urls.values()), connect(store, writes=writes) as client:
 
         async def create() -> Coordinator:  # an AsyncParticipant needs an event loop
             return Coordinator(
-                client, urls, participants=participants, decision_log=decision_log, recover=False
+                client,
+                urls,
+                participants=participants,
+                decision_log=resources.decision_log,
+                recover=False,
             )
 
         try:
@@ -203,8 +182,8 @@ def _coordinator(
             raise Exit(fail(str(error), UNAVAILABLE)) from None
 
 
-def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: bool) -> None:
-    with connect(endpoints, timeout, namespace, writes=False) as client:
+def _list_reports(store: Store, json: bool) -> None:
+    with connect(store, writes=False) as client:
         items = client.range(prefix=STATUS_PREFIX)
     statuses = decode_statuses((item.key, item.value) for item in items)
     reports = [status for status in statuses if isinstance(status, InDoubtStatus)]
