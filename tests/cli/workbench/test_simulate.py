@@ -163,6 +163,11 @@ def test_local_processes_cannot_be_combined_with_a_dask_cluster(quorate: Quorate
     assert "--jobs cannot be combined with --dask" in err
 
 
+def test_a_default_or_a_negated_flag_conflicts_with_nothing(quorate: Quorate) -> None:
+    """--scenario rejects --jobs and --shrink, but these forms of them ask for nothing."""
+    assert quorate("simulate", "paxos", "--scenario", "list", "--jobs", 1, "--no-shrink")[0] == 0
+
+
 def test_a_goal_that_no_seed_reaches_is_unknown(quorate: Quorate) -> None:
     code, out, _ = quorate(
         "simulate", "paxos", "--seeds", 1, "--set", "heal_ms=0", "--set", "unsafe_ms=0"
