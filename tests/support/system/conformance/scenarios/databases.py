@@ -26,6 +26,7 @@ async def a_paused_holder_doubles_a_row_unless_it_is_fenced(stage: Stage) -> Non
         async with stage.client.lock(stage.name, ttl=HANG_S) as lock:
             for path, guard in ((fenced, lock), (unfenced, None)):
                 holders.post(path, guard, holders.next_number(path, guard), "successor")
+            assert former.returncode is None, f"the paused holder ended with {former.returncode}"
             former.stdin.write(b"\n")
             for each in processes:
                 each.resume()
