@@ -148,6 +148,17 @@ def test_the_thread_of_a_pool_waits_for_a_block_that_it_entered_for_another_requ
         lock.__exit__(None, None, None)
 
 
+def test_a_thread_that_has_failed_to_enter_ends_no_block_after_another_refusal(client):
+    """Its teardown calls `__exit__` anyway, which must leave the lock with the main thread."""
+    lock = client.lock("teardown", wait=0)
+    with ExitStack() as stack, ThreadPoolExecutor(1) as pool:
+        stack.enter_context(lock)
+        assert isinstance(pool.submit(lock.__enter__).exception(), TimeoutError)
+        assert not pool.submit(lock.acquire, blocking=False).result()
+        assert isinstance(pool.submit(lock.__exit__, None, None, None).exception(), UsageError)
+        assert lock.held
+
+
 def test_a_thread_cannot_release_the_hold_of_another(client: Client) -> None:
     def intrude() -> None:
         assert not lock.acquire(blocking=False)
