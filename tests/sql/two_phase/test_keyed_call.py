@@ -186,7 +186,7 @@ def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
         "k1.59f7338dafe38a62a73658832482186634200111",
     ]
     assert [id[-13:] for id in id_of(Money(20))] == [
-        "0000000000000",
+        "0403716201753",
         "1503227829529",
         "2776242312470",
     ]

@@ -18,7 +18,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
-from types import MappingProxyType, NoneType
+from types import MappingProxyType, NoneType, SimpleNamespace
 from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
@@ -67,7 +67,8 @@ class Digest(NamedTuple):
         untyped: The only digest that Quorate 0.2.0 stores and compares.
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
-        plain: The same digests with the instances of other classes that define `==`, if any.
+        plain: The same digests with the instances of other classes that define `==`, if any. An
+            object adds those that Quorate 0.3.0 compares, which include the classes without it.
     """
 
     untyped: int = UNKNOWN
@@ -83,15 +84,21 @@ class Digest(NamedTuple):
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
 
 
-def digest_of(bound: inspect.BoundArguments) -> Digest:
+def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Digest:
     """Return the digest of the arguments of a command, or of a function that retries SQL."""
     arguments, digest = _Arguments(bound), Digest()
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
         digest = Digest(typed=arguments.typed_digests())
         if arguments.has_plain:
-            return digest._replace(plain=_Arguments(bound, with_plain=True).typed_digests())
+            # Without the second kind, a retry with a logger would not match a key of 0.3.0.
+            for needs_eq in (True, False) if in_object else (True,):
+                plain = _Arguments(bound, with_plain=True, needs_eq=needs_eq).typed_digests()
+                digest = digest._replace(plain=tuple(dict.fromkeys(digest.plain + plain)))
         if len(digest.typed) == 1:  # otherwise the untyped one includes an id that a retry makes
-            return digest._replace(untyped=arguments.digest(_Form.UNTYPED))
+            untyped = arguments.digest(_Form.UNTYPED)
+            # In an object, 0.2.0 describes other classes in a way of its own.
+            if not (in_object and arguments.has_others):
+                return digest._replace(untyped=untyped)
     return digest
 
 
@@ -108,15 +115,17 @@ class _Field(NamedTuple):
 class _Arguments:
     """Describes the arguments of one call as text, in each of the forms."""
 
-    def __init__(self, bound: inspect.BoundArguments, *, with_plain: bool = False) -> None:
+    def __init__(
+        self, bound: inspect.BoundArguments, *, with_plain: bool = False, needs_eq: bool = True
+    ) -> None:
         # A release may rename a parameter, so its position counts, unless it has none.
         self._values = [
             (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
-        self._with_plain = with_plain
-        self.has_plain = False
+        self._with_plain, self._needs_eq = with_plain, needs_eq
+        self.has_plain = self.has_others = False
 
     def typed_digests(self) -> tuple[int, ...]:
         """Return the digests of which a retry has at least one."""
@@ -166,9 +175,10 @@ class _Arguments:
         if is_record(cls) and not hasattr(cls, "_sa_class_manager"):
             return _name(cls, form) + self._fields(self._parts(value, form))
         if form is _Form.UNTYPED and not isinstance(value, _BASIC_CONTAINERS):
-            raise InvalidType("0.2.0 describes this value differently in objects and in SQL")
+            self.has_others = True
+            return "None"
         if not isinstance(value, _CONTAINERS):
-            self.has_plain |= (is_data := _is_data(value, set()))
+            self.has_plain |= (is_data := _is_data(value, self._needs_eq, set()))
             if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
             return "None"  # such as a session or a web request, which differs with each retry
@@ -219,7 +229,7 @@ def _is_printable(cls: type) -> bool:
     return real_class(cls).__module__.partition(".")[0] in _PRINTABLE_MODULES
 
 
-def _is_data(value: Any, seen: set[int]) -> bool:
+def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
     if isinstance(value, _SCALARS) or _is_printable(cls) or id(value) in seen:
@@ -227,12 +237,14 @@ def _is_data(value: Any, seen: set[int]) -> bool:
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
-        return all(_is_data(part, seen) for part in parts)
+        return all(_is_data(part, needs_eq, seen) for part in parts)
     # A class without `==` does not say which instances are the same. It may be the context of a
     # request, whose id and deadline differ with each retry.
-    if cls.__eq__ is object.__eq__ or callable(value) or hasattr(cls, "_sa_class_manager"):
+    if needs_eq and (cls.__eq__ is object.__eq__ or cls is SimpleNamespace):
         return False
-    return bool(_fields_of(value)) and all(_is_data(it, seen) for it in _attributes(value).values())
+    if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
+        return False
+    return all(_is_data(part, needs_eq, seen) for part in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
@@ -247,6 +259,8 @@ def _fields_of(value: Any) -> list[_Field]:
     cls: Any = type(value)
     if is_record(cls):
         return _record_fields(cls)
+    if cls is SimpleNamespace:
+        return [_Field(name, _ABSENT, is_assigned=False) for name in vars(value)]
     if not inspect.isfunction(cls.__init__):
         return []
     attributes = _attributes(value)
