@@ -18,7 +18,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
-from types import MappingProxyType, NoneType, SimpleNamespace
+from types import MappingProxyType, MemberDescriptorType, NoneType
 from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
@@ -39,6 +39,7 @@ from quorate.recipes.codec.record_classes import (
 )
 
 DIGEST_BYTES = 5
+DIGEST_MAX: int = 256**DIGEST_BYTES
 UNKNOWN = 0
 """The untyped digest of arguments that cannot be compared. It matches every other one."""
 
@@ -67,39 +68,35 @@ class Digest(NamedTuple):
         untyped: The only digest that Quorate 0.2.0 stores and compares.
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
-        plain: The same digests with the instances of other classes that define `==`, if any. An
-            object adds those that Quorate 0.3.0 compares, which include the classes without it.
+            If an argument is a plain value, such as `Money`, the same digests follow with those
+            values included. `DIGEST_MAX` is added to them.
     """
 
     untyped: int = UNKNOWN
     typed: tuple[int, ...] = ()
-    plain: tuple[int, ...] = ()
 
     def repeats(self, first: Digest) -> bool:
         """Check whether this call may be a retry of the first call with its key."""
         # The first call may come from another release, so compare the best digests that both have.
-        for own, other in (self.plain, first.plain), (self.typed, first.typed):
+        for above in DIGEST_MAX, 0:
+            own, other = ({it for it in each.typed if it > above} for each in (self, first))
             if own and other:
-                return not set(own).isdisjoint(other)
+                return not own.isdisjoint(other)
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
 
 
 def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Digest:
     """Return the digest of the arguments of a command, or of a function that retries SQL."""
-    arguments, digest = _Arguments(bound), Digest()
+    arguments, untyped, typed = _Arguments(bound), UNKNOWN, []
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
-        digest = Digest(typed=arguments.typed_digests())
+        typed = arguments.typed_digests()
+        makes_ids = len(typed) > 1  # the untyped digest would include them
         if arguments.has_plain:
-            # Without the second kind, a retry with a logger would not match a key of 0.3.0.
-            for needs_eq in (True, False) if in_object else (True,):
-                plain = _Arguments(bound, with_plain=True, needs_eq=needs_eq).typed_digests()
-                digest = digest._replace(plain=tuple(dict.fromkeys(digest.plain + plain)))
-        if len(digest.typed) == 1:  # otherwise the untyped one includes an id that a retry makes
+            typed += [DIGEST_MAX + it for it in _Arguments(bound, with_plain=True).typed_digests()]
+        # In an object, 0.2.0 describes other classes in a way of its own.
+        if not (makes_ids or (in_object and arguments.has_others)):
             untyped = arguments.digest(_Form.UNTYPED)
-            # In an object, 0.2.0 describes other classes in a way of its own.
-            if not (in_object and arguments.has_others):
-                return digest._replace(untyped=untyped)
-    return digest
+    return Digest(untyped, tuple(typed))
 
 
 class _Field(NamedTuple):
@@ -115,21 +112,19 @@ class _Field(NamedTuple):
 class _Arguments:
     """Describes the arguments of one call as text, in each of the forms."""
 
-    def __init__(
-        self, bound: inspect.BoundArguments, *, with_plain: bool = False, needs_eq: bool = True
-    ) -> None:
+    def __init__(self, bound: inspect.BoundArguments, *, with_plain: bool = False) -> None:
         # A release may rename a parameter, so its position counts, unless it has none.
         self._values = [
             (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
-        self._with_plain, self._needs_eq = with_plain, needs_eq
+        self._with_plain = with_plain
         self.has_plain = self.has_others = False
 
-    def typed_digests(self) -> tuple[int, ...]:
+    def typed_digests(self) -> list[int]:
         """Return the digests of which a retry has at least one."""
-        return tuple(dict.fromkeys(map(self.digest, (_Form.CHOSEN, _Form.WHOLE))))
+        return list(dict.fromkeys(map(self.digest, (_Form.CHOSEN, _Form.WHOLE))))
 
     def digest(self, form: _Form) -> int:
         """Return the digest of the arguments in one form."""
@@ -174,11 +169,9 @@ class _Arguments:
         # The first call changes a row of SQLAlchemy, and to read it may begin a transaction.
         if is_record(cls) and not hasattr(cls, "_sa_class_manager"):
             return _name(cls, form) + self._fields(self._parts(value, form))
-        if form is _Form.UNTYPED and not isinstance(value, _BASIC_CONTAINERS):
-            self.has_others = True
-            return "None"
-        if not isinstance(value, _CONTAINERS):
-            self.has_plain |= (is_data := _is_data(value, self._needs_eq, set()))
+        self.has_others |= not isinstance(value, _BASIC_CONTAINERS)
+        if not isinstance(value, _BASIC_CONTAINERS if form is _Form.UNTYPED else _CONTAINERS):
+            self.has_plain |= (is_data := _is_data(value, set()))
             if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
             return "None"  # such as a session or a web request, which differs with each retry
@@ -205,8 +198,12 @@ class _Arguments:
                 yield name, value, default, form
             elif not is_assigned and (name in given or not is_made):
                 yield name, value, default, _Form.MIXED if may_be_filled else form
-            elif isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or is_record(type(value)):
+            elif isinstance(value, (*_CONTAINERS, enum.Enum, bool)) or self._has_fields(value):
                 yield name, value, default, _Form.MIXED  # as a whole, it is no id and no time
+
+    def _has_fields(self, value: object) -> bool:
+        is_plain = self._with_plain and not _is_scalar(value) and _is_data(value, set())
+        return is_plain or is_record(type(value))
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -229,28 +226,31 @@ def _is_printable(cls: type) -> bool:
     return real_class(cls).__module__.partition(".")[0] in _PRINTABLE_MODULES
 
 
-def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
+def _is_scalar(value: object) -> bool:
+    return isinstance(value, _SCALARS) or _is_printable(type(value))
+
+
+def _is_data(value: Any, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
-    if isinstance(value, _SCALARS) or _is_printable(cls) or id(value) in seen:
+    if _is_scalar(value) or id(value) in seen:
         return True
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
-        return all(_is_data(part, needs_eq, seen) for part in parts)
+        return all(_is_data(part, seen) for part in parts)
     # A class without `==` does not say which instances are the same. It may be the context of a
     # request, whose id and deadline differ with each retry.
-    if needs_eq and (cls.__eq__ is object.__eq__ or cls is SimpleNamespace):
+    if cls.__eq__ is object.__eq__ or callable(value) or hasattr(cls, "_sa_class_manager"):
         return False
-    if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
-        return False
-    return all(_is_data(part, needs_eq, seen) for part in _attributes(value).values())
+    return bool(_fields_of(value)) and all(_is_data(it, seen) for it in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
     """Return what an object stores. Properties are not read, because they run the user's code."""
-    slots = [name for cls in type(value).__mro__ for name in vars(cls).get("__slots__", ())]
-    stored = {name: getattr(value, name, None) for name in slots if not name.startswith("__")}
+    members = [member for cls in type(value).__mro__ for member in vars(cls).items()]
+    slots = [name for name, member in members if type(member) is MemberDescriptorType]
+    stored = {name: getattr(value, name, None) for name in slots}
     return stored | getattr(value, "__dict__", {})
 
 
@@ -259,13 +259,13 @@ def _fields_of(value: Any) -> list[_Field]:
     cls: Any = type(value)
     if is_record(cls):
         return _record_fields(cls)
-    if cls is SimpleNamespace:
-        return [_Field(name, _ABSENT, is_assigned=False) for name in vars(value)]
     if not inspect.isfunction(cls.__init__):
         return []
-    attributes = _attributes(value)
+    # A constructor that names nothing but its own attributes cannot call `uuid4` or read the clock.
+    attributes, code = _attributes(value), cls.__init__.__code__
+    may_fill = not attributes.keys() >= {*code.co_names, *code.co_freevars}
     return [
-        _Field(name, parameter.default, is_assigned=_is_empty(parameter.default))
+        _Field(name, parameter.default, is_assigned=may_fill and _is_empty(parameter.default))
         for parameter in signature_of(cls.__init__).parameters.values()
         for name in (parameter.name, f"_{parameter.name}")
         if name in attributes
