@@ -7,21 +7,11 @@ from msgspec.structs import replace
 from quorate._util import tls
 from quorate._util.files import explain_os_errors, write_file
 from quorate.admin.credentials.rollout import replica_files
-from quorate.admin.setup.cluster_init import save_connection
+from quorate.admin.setup.cluster_init import NewCluster
 from quorate.errors import UsageError
-from quorate.store.api.auth_tokens import hash_token, new_token
 from quorate.store.api.errors import Unsupported
 from quorate.store.config.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE
-from quorate.store.config.connection_string import ConnectionString
-from quorate.store.config.files import (
-    CLUSTER_FILE,
-    Auth,
-    Config,
-    Tls,
-    load_config,
-    read_config,
-    save_config,
-)
+from quorate.store.config.files import CLUSTER_FILE, Config, Tls, load_config, read_config
 from quorate.store.config.trust import CERTIFICATE_ERRORS, Trust, has_signed, to_der, to_pem
 
 
@@ -48,17 +38,12 @@ def rebuild(directory: Path) -> None:
         root = next(ca for ca in reversed(trust.trusted) if has_signed(ca, trust.chain[0]))
     except (OSError, StopIteration, *CERTIFICATE_ERRORS) as error:
         raise UsageError(f"cannot find the CA in {files.cert}: {error}") from error
-    connection = ConnectionString.of(members)
     pin = tls.fingerprint(to_der([root])[0])
-    credentials = replace(connection.credentials, token=new_token(), ca=(pin,))
     with explain_os_errors(f"cannot write to {directory}"):
         write_file(directory / CA_FILE, to_pem([root]), mode=0o644)
         write_file(directory / CHAIN_FILE, to_pem(trust.chain[1:]), mode=0o644)
-        save_connection(replace(connection, credentials=credentials), directory)
-        for config in configs:
-            auth = Auth(hash_token(credentials.token))
-            save_config(replace(config, auth=auth), directory / f"{config.node}.toml")
-        save_config(members, directory / CLUSTER_FILE)  # last: it marks the rebuild as complete
+        # This writes CLUSTER_FILE last, which marks the rebuild as complete.
+        NewCluster(members, configs).save(directory, secure=False, token=True, pins=(pin,))
 
 
 def _read_configs(directory: Path) -> list[Config]:

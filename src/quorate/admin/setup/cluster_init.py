@@ -58,24 +58,25 @@ class NewCluster(Redacted, msgspec.Struct):
     configs: list[Config]
     operator_key: str = ""
 
-    def save(self, directory: Path, *, secure: bool, token: bool = False) -> ConnectionString:
+    def save(
+        self, directory: Path, *, secure: bool, token: bool = False, pins: tuple[str, ...] = ()
+    ) -> ConnectionString:
         """Write all files, and return root's connection string. Raises OSError.
 
         If it is `secure`, the cluster gets a new CA and a first token. With only `token`, it gets
-        no CA, which suits a cluster on the loopback interface.
+        no CA, which suits a cluster on the loopback interface, or one that has the CAs in `pins`.
         """
         configs = self.configs
-        connection = ConnectionString.of(self.members)
         if self.operator_key:
             write_file(directory / OPERATOR_KEY_FILE, f"{self.operator_key}\n".encode())
         if secure:
             ca = Authority.create(self.members.cluster)
-            credentials = replace(connection.credentials, ca=(ca.fingerprint,))
-            connection = replace(connection, credentials=credentials)
+            pins = (ca.fingerprint,)
             configs = [with_certificate(config, ca, directory) for config in configs]
             ca.save(directory)
+        connection = ConnectionString.of(self.members)
         if secure or token:
-            credentials = replace(connection.credentials, token=new_token())
+            credentials = replace(connection.credentials, token=new_token(), ca=pins)
             connection = replace(connection, credentials=credentials)
             auth = Auth(hash_token(credentials.token))
             configs = [replace(config, auth=auth) for config in configs]
