@@ -42,6 +42,10 @@ class Step(enum.StrEnum):
     RETIRE = "retire"
     """Replicas reject the old credentials."""
 
+    def accepted[T](self, old: T, new: T) -> list[T]:
+        """Return the credentials that replicas accept, beginning with the one that they use."""
+        return {Step.ADD: [old, new], Step.SWITCH: [new, old], Step.RETIRE: [new]}[self]
+
 
 class CaPlan(Redacted, msgspec.Struct, frozen=True):
     """The old and the new CA, as PEM.
@@ -208,15 +212,12 @@ class Rotation:
                 if plan.ca is not None:
                     config = self._with_ca(config, plan.step, plan.ca)
                 if plan.secret is not None:
-                    config = _with_secret(config, plan.step, plan.secret)
+                    secret, *others = plan.step.accepted(plan.secret.old, plan.secret.new)
+                    config = replace(config, secret=secret, accepted_secrets=tuple(others))
                 self._rollout.save(config)
 
     def _write_authority(self, step: Step, plan: CaPlan) -> None:
-        roots = {
-            Step.ADD: [plan.old, plan.new],
-            Step.SWITCH: [plan.new, plan.old],
-            Step.RETIRE: [plan.new],
-        }[step]
+        roots = step.accepted(plan.old, plan.new)
         # Cross-signed certificates must precede self-signed ones. OpenSSL follows the first issuer
         # that fits, and the new CA's self-signed certificate leads to no CA that old clients trust.
         cross = b"" if step is Step.ADD else plan.cross
@@ -244,15 +245,6 @@ class Rotation:
         old = x509.load_pem_x509_certificates(plan.old_chain)
         revoked = {*config.tls.revoked, *map(key_id, old)}
         return replace(config, tls=replace(config.tls, revoked=tuple(sorted(revoked))))
-
-
-def _with_secret(config: Config, step: Step, plan: SecretPlan) -> Config:
-    secret, *accepted = {
-        Step.ADD: [plan.old, plan.new],
-        Step.SWITCH: [plan.new, plan.old],
-        Step.RETIRE: [plan.new],
-    }[step]
-    return replace(config, secret=secret, accepted_secrets=tuple(accepted))
 
 
 def _fingerprint(pem: bytes) -> str:
