@@ -174,7 +174,7 @@ def folder_config(folder: Path) -> Config:
     return Config(
         node="n1",
         cluster=name,
-        directory=name,  # relative, so that the folder can be renamed
+        directory=str(folder / name),
         secret=secrets.token_hex(16),  # unused: there are no other replicas
         replicas={"n1": Replica("127.0.0.1:7101", shown)},
     )
@@ -188,7 +188,8 @@ async def serve(folder: Path, lock: int) -> None:
     # The folder may have been renamed since this process or its parent started.
     path = folder.absolute()
     config = folder_config(path)
-    config = replace(config, directory=str(folder / config.directory))
+    # The directory is relative, so that the folder can be renamed.
+    config = replace(config, directory=str(folder / Path(config.directory).name))
     server = Server(config, lambda _: ended.set(), make_way=replaced.set)
     server.replicator.memory_limit.tune_allocator()
     await server.start()
@@ -234,7 +235,7 @@ def _run_server(folder: Path, lock: int) -> None:
         sys.exit(f"cannot use the folder {folder.absolute()}: {error.strerror}")
     except DataLost as error:
         folder = folder.absolute()
-        data = shell.quote(str(folder / folder_config(folder).directory))
+        data = shell.quote(folder_config(folder).directory)
         sys.exit(
             f"{error.problem}. There is no other copy: restore a backup with `quorate restore`, "
             f"salvage the readable data with `quorate backup FILE --survivor {data}`, or move "

@@ -19,8 +19,6 @@ import time
 from pathlib import Path
 from unittest import mock
 
-import msgspec
-
 from quorate._platform.processes import enter_directory
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import run
@@ -41,9 +39,7 @@ def _new_origin() -> int:
 async def _start(folder: Path) -> Server:
     folder.mkdir(parents=True)
     enter_directory(folder)
-    config = folder_config(folder)
-    config = msgspec.structs.replace(config, directory=str(folder / config.directory))
-    server = Server(config, lambda _: None)
+    server = Server(folder_config(folder), lambda _: None)
     await server.start()
     return server
 

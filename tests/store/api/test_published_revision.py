@@ -11,7 +11,6 @@ from unittest import mock
 
 import psutil
 import pytest
-from msgspec.structs import replace
 
 from quorate import AsyncClient, StorageError, StoreRetired
 from quorate.admin.backups.retirement import retire
@@ -97,8 +96,7 @@ def test_a_failed_write_removes_the_file_or_else_raises(outcome: object) -> None
 @contextlib.asynccontextmanager
 async def served(folder: Path) -> AsyncIterator[tuple[Server, AsyncClient]]:
     """Serve the folder on this event loop, so that a test can look between the server's steps."""
-    config = folder_config(folder)
-    server = Server(replace(config, directory=str(folder / config.directory)), lambda _: None)
+    server = Server(folder_config(folder), lambda _: None)
     await server.start()
     try:
         async with AsyncClient(folder, timeout=HANG_S) as client:

@@ -67,9 +67,7 @@ async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_prog
     with _staged(folder) as staging:
         write_file(staging / ".gitignore", b"*\n")
         write_file(staging / LOCK_FILE, b"")
-        config = folder_config(staging)
-        config = replace(config, directory=str(staging / config.directory))
-        await write_data_directory(store, config, on_progress=on_progress)
+        await write_data_directory(store, folder_config(staging), on_progress=on_progress)
     return info
 
 
