@@ -186,7 +186,7 @@ def test_a_replica_that_has_lost_data_says_which_folder_to_move(tmp_path: Path) 
     ):
         EmbeddedReplica(CONNECTION, "host2", tmp_path).run(log_format="json")
     assert f"move {tmp_path} away" in str(caught.value)
-    assert configure.call_args.args[0].format == "json"
+    assert configure.call_args.args[1] == "json"
 
 
 # Starting.

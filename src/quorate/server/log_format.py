@@ -6,16 +6,17 @@ from datetime import UTC, datetime
 import msgspec
 
 from quorate._util.escaping import EscapingFormatter, escaped_json
-from quorate.store.config.files import Log
+from quorate.store.config.files import Config, LogFormat
 from quorate.store.replication import audit_log
 
 
-def configure_logging(settings: Log, node: str) -> None:
+def configure_logging(config: Config, log_format: LogFormat | None) -> None:
     """Send the log to stderr. Other libraries log only their warnings and errors."""
+    formatter = JsonFormatter if (log_format or config.log.format) == "json" else TextFormatter
     handler = logging.StreamHandler()
-    handler.setFormatter(JsonFormatter(node) if settings.format == "json" else TextFormatter(node))
+    handler.setFormatter(formatter(config.node))
     logging.basicConfig(handlers=[handler])
-    logging.getLogger("quorate").setLevel(settings.level.upper())
+    logging.getLogger("quorate").setLevel(config.log.level.upper())
     # Audit events are JSON already, and no log level turns them off.
     audit_log.log.handlers = [logging.StreamHandler()]
     audit_log.log.setLevel(logging.INFO)

@@ -8,8 +8,6 @@ from collections.abc import Callable
 from importlib.util import find_spec
 from pathlib import Path
 
-from msgspec.structs import replace
-
 from quorate._platform import shell, signals
 from quorate._platform.servers import call_at_end_of_stdin
 from quorate.errors import DataLost
@@ -38,7 +36,7 @@ def run_replica(
 ) -> None:
     """Run the replica that a TOML file describes until it is signalled to stop; see `serve`."""
     config = load_config(file)
-    configure_logging(replace(config.log, format=log_format or config.log.format), config.node)
+    configure_logging(config, log_format)
     endpoint = config.replicas[config.node].client
 
     def ready(_server: Server) -> None:
