@@ -21,7 +21,7 @@ from quorate.recipes.locks.fencing.tokens import (
     storage_name,
 )
 from quorate.sql.connection import SqlConnection
-from quorate.sql.drivers import error_code
+from quorate.sql.drivers import error_code, succeeds
 
 log = logging.getLogger("quorate")
 
@@ -237,13 +237,8 @@ async def _end_others_in_mysql(sql: SqlConnection, table: str, marks: Sequence[M
             schema = "performance_schema"
 
     async def is_locked(row: str) -> bool:
-        try:
-            await sql.fetch(f"SELECT token FROM {table} WHERE name = ? {mode} NOWAIT", row)
-        except Exception as error:
-            if error_code(error) not in _MYSQL_LOCKED:
-                raise
-            return True
-        return False
+        query = f"SELECT token FROM {table} WHERE name = ? {mode} NOWAIT"
+        return not await succeeds(sql.fetch(query, row), _MYSQL_LOCKED)
 
     async def is_former(session: int, mark: Mark) -> bool:
         # The role is tested before and after the token. The holder's own session may end its
@@ -259,12 +254,8 @@ async def _end_others_in_mysql(sql: SqlConnection, table: str, marks: Sequence[M
     for (session,) in await sql.fetch(f"SELECT id FROM {schema}.processlist"):
         for mark in marks:
             if await is_former(session, mark):
-                try:
-                    await sql.execute(f"KILL {session:d}")
+                if await succeeds(sql.execute(f"KILL {session:d}"), _MYSQL_CANNOT_KILL):
                     mark.log_end(session)
                     has_ended_any = True
-                except Exception as error:
-                    if error_code(error) not in _MYSQL_CANNOT_KILL:
-                        raise
                 break
     return has_ended_any
