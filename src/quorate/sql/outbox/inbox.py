@@ -2,7 +2,7 @@
 
 from typing import Any, overload
 
-from quorate.errors import InvalidType, InvalidValue
+from quorate.errors import InvalidValue
 from quorate.recipes.locks.fencing.tokens import storage_name
 from quorate.sql.connection import Asynchronous, Awaited, Blocking, SqlConnection, adapt
 from quorate.sql.drivers import Dialect
@@ -12,7 +12,7 @@ from quorate.sql.outbox.schema import (
     now_ms,
     require_transaction,
 )
-from quorate.store.api.values import Duration, nonnegative_seconds
+from quorate.store.api.values import Duration, as_str, nonnegative_seconds
 
 
 @overload
@@ -76,9 +76,7 @@ def record_once(connection: Any, id: str) -> Any:
         paying interest
         >>> database.close()
     """
-    if not isinstance(id, str):
-        raise InvalidType(f"id must be str, got {type(id).__name__}")
-    if not id:
+    if not as_str(id, "id"):
         raise InvalidValue("id must not be empty; pass a unique id, such as message.id")
     sql = adapt(connection)
     return sql.run(_record(sql, storage_name(id)))
