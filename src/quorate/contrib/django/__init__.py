@@ -6,8 +6,6 @@ quorate_worker` and `manage.py quorate`. The app also gives each test of `manage
 store.
 """
 
-from typing import TYPE_CHECKING
-
 from django.utils.functional import SimpleLazyObject
 
 from quorate.client.blocking.client import Client
