@@ -11,6 +11,7 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -380,3 +381,18 @@ def test_a_folder_with_two_stores_is_rejected(tmp_path: Path) -> None:
 def test_clients_are_told_why_a_folder_cannot_be_served(folder: Path) -> None:
     folder.write_text("a file")
     expect_unavailable(folder / "inside", "Not a directory")
+
+
+def test_a_server_reaches_its_data_through_the_folder_that_it_has_entered(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """By its full path, a server whose folder was replaced would write to the new one's data."""
+    monkeypatch.chdir(tmp_path)
+    with (
+        mock.patch.object(serving, "Server", side_effect=InterruptedError) as server,
+        pytest.raises(InterruptedError),
+    ):
+        asyncio.run(serving.serve(Path(), lock=-1))
+    config = server.call_args.args[0]
+    assert Path(config.directory).parent == Path()
+    assert config.clients() == {"n1": str(tmp_path)}

@@ -93,3 +93,13 @@ async def test_time_asleep_does_not_count_towards_a_deadline(world: World) -> No
         assert logged == []
         await asyncio.sleep(STALL_S + 1)
         assert not registry.snapshot().ok
+
+
+def test_the_warnings_begin_after_the_last_error() -> None:
+    """The reasons are listed with the errors first, so these two are on either side of the line."""
+    registry = HealthRegistry()
+    job = registry.indicator("job 'a'")
+    job.report(HealthReason.INTERNAL_ERROR, "has failed", "report it")
+    assert not registry.snapshot().ok
+    job.report(HealthReason.VERSION_INACTIVE, "is outdated", "deploy it")
+    assert registry.snapshot().ok
