@@ -157,6 +157,24 @@ def test_several_threads_of_a_holder_get_past_several_frozen_readers(ledger):
     assert (any(map(commits, frozen)), ledger.tokens()) == (False, [1, 7, 7, 7])
 
 
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
+def test_a_former_holder_may_disconnect_just_before_it_is_ended(ledger):
+    """The server then rejects the holder's KILL, which must not fail the holder's transaction."""
+    frozen, connection = ledger.begin(writer(5)), ledger.connect()
+    listed = f"SELECT id FROM information_schema.processlist WHERE id = {frozen.thread_id()}"
+    send = connection.query
+
+    def send_too_late(statement):
+        if statement.startswith("KILL"):
+            ledger.database.sql(statement)
+            wait_until(lambda: not ledger.database.sql(listed))
+        return send(statement)
+
+    with mock.patch.object(connection, "query", send_too_late):
+        ledger.begin(writer(6), connection).commit()
+    assert ledger.tokens() == [6]
+
+
 @pytest.mark.parametrize("kind", database_cases(["postgres", "mysql"]))  # our MariaDB has no users
 def test_an_ordinary_user_ends_its_own_sessions_and_waits_for_those_of_others(ledger, kind):
     user, database = f"{ledger.database.name}_user", ledger.database
