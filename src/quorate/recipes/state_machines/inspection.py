@@ -112,10 +112,8 @@ def summary_of(
     manifest, damage = None, ""
     try:
         contents = _parse_log(keys, items)
-        if contents.head is None:
+        if (manifest := contents.live_manifest()) is None:
             return None
-        if (manifest := contents.manifest) is None:
-            raise BadMessage("its manifest was deleted")
         keys.check_snapshot_size(manifest, items)
         if not omitted_entries:
             _check_entries(contents, manifest)
@@ -134,14 +132,13 @@ async def read_summary(log: MachineLog) -> ObjectSummary | None:
     items = await log.read_items(log.watched)
     try:
         contents = _parse_log(log, items)
-        if contents.head is None:
+        if (manifest := contents.live_manifest()) is None:
             return None
-        if (manifest := contents.manifest) is not None:
-            _check_entries(contents, manifest)
-            surplus = await log.count_surplus_parts(manifest)
-            if surplus >= 0:  # an unfinished snapshot has only parts of the full size
-                log_bytes = _log_bytes(log, items, 0)
-                return _summary(log, manifest, manifest.size, log_bytes, surplus * VALUE_BYTES, "")
+        _check_entries(contents, manifest)
+        surplus = await log.count_surplus_parts(manifest)
+        if surplus >= 0:  # an unfinished snapshot has only parts of the full size
+            log_bytes = _log_bytes(log, items, 0)
+            return _summary(log, manifest, manifest.size, log_bytes, surplus * VALUE_BYTES, "")
     except BadMessage:
         pass
     # The two requests above may also disagree because a smaller snapshot was stored between them.
