@@ -8,17 +8,11 @@ from quorate.admin.objects.object_export import Export, MachineExport, ObjectExp
 from quorate.errors import BadMessage, UsageError
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.creation import new_document
+from quorate.recipes.objects.creation import first_snapshot
 from quorate.recipes.objects.maintenance.control import ObjectContents, not_found
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
 from quorate.recipes.objects.single_transaction import commit_once
-from quorate.recipes.state_machines.log import (
-    LogPosition,
-    MachineLog,
-    Manifest,
-    ObjectKind,
-    new_id,
-)
+from quorate.recipes.state_machines.log import MachineLog, ObjectKind, new_id
 from quorate.store.api.errors import ObjectDeleted, ServiceError
 from quorate.store.api.items import Item
 from quorate.store.api.values import qualified_name
@@ -159,14 +153,5 @@ def _first_items(log: MachineLog, export: ObjectExport, object_id: str) -> list[
         for name, json in export.all_fields().items():
             workspace.set_field(name, json)
 
-    document = new_document(set_fields)
-    manifest = Manifest(
-        object_id,
-        ObjectKind.OBJECT,
-        export.class_name,
-        LogPosition.first(),
-        expiries=document.expiries(),
-    )
-    return [
-        Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, document.snapshot())
-    ]
+    manifest, chunks = first_snapshot(object_id, export.class_name, set_fields)
+    return [Item(put.key, put.value, 0, 0, 1) for put in log.first_puts(manifest, chunks)]

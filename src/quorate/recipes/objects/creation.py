@@ -2,7 +2,7 @@
 
 import contextlib
 import functools
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from msgspec import msgpack
 
@@ -38,9 +38,9 @@ async def create_object(log: MachineLog, state: object, fences: Fences = ()) -> 
     # If the state fits into one request, the log is created together with it. A creator that dies
     # then cannot leave an empty log behind, whose name `list_objects` would show.
     if sum(map(len, fields.values())) <= VALUE_BYTES:
-        manifest = Manifest(new_id(), ObjectKind.OBJECT, definition.name, LogPosition.first())
+        manifest, chunks = first_snapshot(new_id(), definition.name, work)
         with contextlib.suppress(StoreFull):
-            if await log.create(manifest, new_document(work).snapshot(), fences):
+            if await log.create(manifest, chunks, fences):
                 return True
 
     # A transaction can be sent in parts, can reclaim space, and can fill an empty log.
@@ -51,8 +51,10 @@ async def create_object(log: MachineLog, state: object, fences: Fences = ()) -> 
             )
 
 
-def new_document(work: Callable[[Workspace], object]) -> Document:
-    """Return a document whose only transaction consists of the changes that `work` makes."""
+def first_snapshot(
+    object_id: str, class_name: str, work: Callable[[Workspace], object]
+) -> tuple[Manifest, Iterable[bytes]]:
+    """Return the manifest and the snapshot of an object whose only transaction is `work`."""
     document = Document()
     workspace = Workspace(document)
     work(workspace)
@@ -60,4 +62,7 @@ def new_document(work: Callable[[Workspace], object]) -> Document:
     document.apply(
         msgpack.encode(Request(new_writer_id(), ObjectTransaction(new_version(), {}, writes)))
     )
-    return document
+    manifest = Manifest(
+        object_id, ObjectKind.OBJECT, class_name, LogPosition.first(), expiries=document.expiries()
+    )
+    return manifest, document.snapshot()
