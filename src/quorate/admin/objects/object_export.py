@@ -16,6 +16,7 @@ from quorate._util.input_limits import EXPORT_BYTES_MAX, EXPORT_DEPTH_MAX, check
 from quorate._util.progress import OnProgress, no_progress
 from quorate._util.type_preparation import prepared
 from quorate.errors import BadMessage, UsageError
+from quorate.recipes.codec.schema import Schema
 from quorate.recipes.codec.schema_check import check_fields
 from quorate.recipes.objects.calls.idempotency import INDEX_FIELD
 from quorate.recipes.objects.commit.transactions import INTERNAL_PREFIX
@@ -65,18 +66,16 @@ class ObjectExport(_Export, tag=ObjectKind.OBJECT.value):
 
     def check(self) -> None:
         """Raise BadMessage if an edit has made the export invalid."""
-        if self.schema is not None:
-            self.schema.types.check()
+        types = Schema({}) if self.schema is None else self.schema.types
+        types.check()
         # A program would read a field that the schema lacks with whatever type it declares.
-        fields = {} if self.schema is None else self.schema.types.fields
         for name in self.state:
-            if name not in fields or not name.isidentifier():
+            if name not in types.fields or not name.isidentifier():
                 raise BadMessage(
                     f'the keys of "state" must be fields of "schema", got {name!r:.60}'
                 )
         # One value that does not fit would stop every program that uses the object.
-        if self.schema is not None:
-            check_fields(self.schema.types, _compact(self.state))
+        check_fields(types, _compact(self.state))
         for name, value in self.internal.items():
             is_internal = name.startswith(INTERNAL_PREFIX) and name != SCHEMA_FIELD
             opening_bracket = b"[" if name == INDEX_FIELD else b"{"
