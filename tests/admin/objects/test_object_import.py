@@ -20,7 +20,7 @@ from quorate.admin.objects.object_export import (
 )
 from quorate.admin.objects.object_import import ImportEffect, ImportResult, import_object
 from quorate.errors import BadMessage
-from quorate.recipes.codec.schema import Pairs, Schema
+from quorate.recipes.codec.schema import ClassRef, Pairs, Schema
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.schema.stored_schema import StoredSchema
 from quorate.recipes.state_machines.local_copy import LocalCopy
@@ -253,6 +253,24 @@ async def test_only_an_export_without_state_has_no_schema(site: Site) -> None:
     assert export.all_fields() == {}
     with pytest.raises(BadMessage, match="balances"):
         replace(export, state=EXPORT.state).check()
+
+
+def test_the_schema_of_a_field_without_a_value_is_checked_too() -> None:
+    """No value leads to the missing class, but no program could open the imported object."""
+    schema = StoredSchema(["Bank"], [], Schema({"coin": [ClassRef("Coin")]}))
+    with pytest.raises(BadMessage, match="'Coin' is not defined"):
+        replace(EXPORT, state={}, schema=schema).check()
+
+
+@on_site
+async def test_the_manifest_of_an_imported_object_tells_when_its_keys_expire(site: Site) -> None:
+    """A sweep reads only the manifest, so it would never free the keys of an idle object."""
+    bank = await site.open()
+    await bank.call_idempotent("request", Bank.deposit, "a", 1)
+    (expiry,) = copy_of(bank).document.expiries()
+    imported = MachineLog(site.log.core, "imported", None)
+    await import_object(imported, await exported(site), force=False)
+    assert (await imported.read_manifest()).expiries == (expiry,)
 
 
 @on_site
