@@ -114,6 +114,16 @@ def test_a_job_without_a_name_is_rejected() -> None:
 def test_invalid_numbers_are_rejected() -> None:
     with pytest.raises(ValueError, match="attempts"):
         AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))
+    with pytest.raises(ValueError, match=r"backoff.*-1"):
+        AsyncClient(ENDPOINTS).cron("0 3 * * *", backoff=-1)
+    AsyncClient(ENDPOINTS).cron("0 3 * * *", backoff=0)(work)
+
+
+@simulate(seeds=1)
+async def test_a_negative_grace_period_is_rejected(world: World) -> None:
+    async with AsyncClient(ENDPOINTS) as client:
+        with pytest.raises(ValueError, match=r"grace.*-1"):
+            await asyncio.wait_for(client.run(grace=-1), 60)
 
 
 @simulate(seeds=1)

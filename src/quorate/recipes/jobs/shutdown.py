@@ -5,10 +5,9 @@ import logging
 import signal
 
 from quorate._util.tasks import TaskSet
-from quorate.errors import InvalidValue
 from quorate.recipes.jobs.scheduler import Scheduler
 from quorate.recipes.jobs.signals import StopSignals
-from quorate.store.api.values import Duration, seconds
+from quorate.store.api.values import Duration, nonnegative_seconds
 
 log = logging.getLogger("quorate")
 
@@ -20,9 +19,7 @@ class GracefulShutdown:
     """Runs jobs until asked to stop, and then gives them a grace period. It is not reusable."""
 
     def __init__(self, scheduler: Scheduler, grace: Duration) -> None:
-        self._grace_s = seconds(grace, "grace")
-        if self._grace_s < 0:
-            raise InvalidValue(f"grace must be at least 0 seconds, got {grace}")
+        self._grace_s = nonnegative_seconds(grace, "grace")
         self._scheduler = scheduler
         self._stop_requested = asyncio.Event()
         self._force_requested = asyncio.Event()

@@ -29,7 +29,7 @@ from quorate.recipes.jobs.storage.schedule import (
     times_between,
 )
 from quorate.store.api.errors import LockLost
-from quorate.store.api.values import qualified_name
+from quorate.store.api.values import nonnegative_seconds, qualified_name
 
 SHARDS_MAX = 1024
 CATCH_UP_MAX = 1000
@@ -105,8 +105,7 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
             raise InvalidValue(f"attempts must be at least 1, got {self.attempts}")
         if not 0 <= self.catch_up <= CATCH_UP_MAX:
             raise InvalidValue(f"catch_up must be in 0..{CATCH_UP_MAX}, got {self.catch_up}")
-        if self.backoff_s < 0:
-            raise InvalidValue(f"backoff must be at least 0 seconds, got {self.backoff_s}")
+        nonnegative_seconds(self.backoff_s, "backoff")
         if not 0 <= self.jitter_s <= JITTER_MAX_S:
             raise InvalidValue(
                 f"jitter must be from 0 to {JITTER_MAX_S} seconds, got {self.jitter_s:g}"
