@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import gc
 import threading
 import time
 from collections.abc import Awaitable, Callable, Iterator
@@ -16,6 +17,7 @@ from quorate import (
     LockLost,
     PermissionDenied,
     RunOutcome,
+    StoreFull,
     Unavailable,
 )
 from quorate._util.tasks import first_of
@@ -190,6 +192,23 @@ async def test_a_worker_that_is_stopped_while_it_takes_a_run_gives_the_attempt_b
     await job.started()
     await job.worker.stop(grace_s=60)
     assert (job.events, job.state.runs[0].attempts) == ([], 0)
+
+
+@pytest.mark.usefixtures("_scripted_lock")
+@simulate(seeds=1)
+async def test_a_refund_that_the_store_rejects_does_not_disturb_the_shutdown(world: World) -> None:
+    """The store is full when the grace period begins, and has room when the call ends 9 s later."""
+    job = await Job().started()
+    errors: list[object] = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
+    with mock.patch.object(job.store, "commit", side_effect=StoreFull("it is full")) as commit:
+        stopping = asyncio.create_task(job.worker.stop(grace_s=60))
+        await asyncio.sleep(1)
+        commit.assert_awaited_once()
+        commit.side_effect = None  # the exception's traceback would keep a failed task alive
+    await stopping
+    gc.collect()  # asyncio reports the exception of a task when it collects the task
+    assert (job.outcomes, errors) == ([RunOutcome.DONE], [])
 
 
 @pytest.mark.usefixtures("_scripted_lock")

@@ -6,10 +6,8 @@ next one takes over.
 """
 
 import asyncio
-import contextlib
 import logging
 import time
-from collections.abc import Callable
 from datetime import datetime
 from typing import TypeGuard
 
@@ -17,11 +15,11 @@ from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import JobRun, StopReason
 from quorate.recipes.jobs.fleet.fallback import FALLBACK_FAILURES
 from quorate.recipes.jobs.running.invocation import describe
-from quorate.recipes.jobs.running.worker import LockHold, Worker
+from quorate.recipes.jobs.running.worker import LockHold, RunChange, Worker
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.storage.schedule import Schedule
 from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState
-from quorate.store.api.errors import LockLost, ServiceError
+from quorate.store.api.errors import LockLost
 from quorate.store.health.problems import HealthReason
 
 log = logging.getLogger("quorate")
@@ -228,11 +226,7 @@ class ScheduledJob:
         return state.failed_attempts >= max(fewest, len(versions.peers()))
 
     async def _store_error(
-        self,
-        hold: LockHold,
-        context: JobRun,
-        error: BaseException,
-        change: Callable[[JobState, DueRun], None],
+        self, hold: LockHold, context: JobRun, error: BaseException, change: RunChange
     ) -> None:
         """Store an error with `change`, or in a record of its own if the run was taken over."""
         if not await self._worker.update_run(hold, change):
@@ -257,8 +251,7 @@ class ScheduledJob:
                 "raise time_limit=, or restart this process if the function hangs",
             )
             hold.cancel(StopReason.TIME_LIMIT)
-        with contextlib.suppress(ServiceError):
-            await self._worker.update_run(hold, JobState.mark_overdue)
+        await self._worker.try_update_run(hold, JobState.mark_overdue)
 
 
 def _context_of(run: DueRun, state: JobState, hold: LockHold) -> JobRun:

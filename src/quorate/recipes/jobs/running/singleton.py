@@ -6,7 +6,6 @@ the function, too. Side effects that must not happen twice need a fence.
 """
 
 import asyncio
-import contextlib
 import logging
 
 from quorate._util.tasks import first_of
@@ -16,7 +15,6 @@ from quorate.recipes.jobs.running.invocation import describe
 from quorate.recipes.jobs.running.worker import LockHold, Worker
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, WORKER_LOST, DueRun, JobState
-from quorate.store.api.errors import ServiceError
 
 log = logging.getLogger("quorate")
 
@@ -203,5 +201,4 @@ class Singleton:
             state.failures = 0
 
         await asyncio.sleep(BACKOFF_MAX_S)
-        with contextlib.suppress(ServiceError):
-            await self._worker.update_run(hold, forget_failures)
+        await self._worker.try_update_run(hold, forget_failures)

@@ -47,6 +47,8 @@ HOOK_MAX_S = 60.0
 LAYOUT_POLL_S = 0.05, 1.0
 """The first and the longest delay between two looks at the locks of another number of shards."""
 
+type RunChange = Callable[[JobState, DueRun], None]
+
 
 class LockHold:
     """One acquisition of a job's lock, during which the function is called at most once.
@@ -117,9 +119,8 @@ class LockHold:
 
     def loss(self) -> LockLost:
         """Return the exception for the loss of the lock, with the cause if that is known."""
-        assert self.contender.lease is not None
         message = f"lock {self.contender.spec.name!r} was lost while in use"
-        return LockLost(self.contender.lease.explain_loss(message))
+        return LockLost(self.contender.explain_loss(message))
 
     async def lock_lost(self) -> None:
         """Wait until the lease of the lock has expired."""
@@ -253,8 +254,7 @@ class Worker:
         # killed before the function finishes, and the next worker would then count the attempt as
         # lost and, with `attempts=1`, mark the run as failed.
         if hold.is_running and hold.signal.reason is StopReason.SHUTDOWN:
-            with contextlib.suppress(ServiceError):
-                await self.update_run(hold, JobState.refund)
+            await self.try_update_run(hold, JobState.refund)
 
     @contextlib.asynccontextmanager
     async def hold_lock(self) -> AsyncIterator[LockHold | None]:
@@ -348,7 +348,7 @@ class Worker:
         state.reject_former_holder(hold.token)
         return self.versions.is_active(state) and not self.stopping.is_set()
 
-    async def update_run(self, hold: LockHold, change: Callable[[JobState, DueRun], None]) -> bool:
+    async def update_run(self, hold: LockHold, change: RunChange) -> bool:
         """Update the run of this hold. Returns False if another worker has taken the run over."""
         # The condition is the attempt's token, not the lock. If A loses the lock and finishes
         # before anyone else starts, recording "done" saves a second execution. But once B has
@@ -361,6 +361,11 @@ class Worker:
             return run is not None
 
         return await self.repository.update(change_own_run)
+
+    async def try_update_run(self, hold: LockHold, change: RunChange) -> None:
+        """Make an update that the work can do without, and ignore an error of the store."""
+        with contextlib.suppress(ServiceError):
+            await self.update_run(hold, change)
 
     async def call(
         self, hold: LockHold, run: RunContext, *monitors: Coroutine[Any, Any, None]
@@ -444,8 +449,7 @@ class Worker:
         """Tell the other workers that this one has lost the lock."""
         # They do not queue while the state says that a live worker holds the lock. If an operator
         # breaks the lock of a thread that hangs, nobody would take the job over without this.
-        with contextlib.suppress(ServiceError):
-            await self.update_run(hold, lambda state, _: self.placement.pass_on(state))
+        await self.try_update_run(hold, lambda state, _: self.placement.pass_on(state))
 
     def record(self, hold: LockHold, run: RunContext, outcome: RunOutcome, reason: str) -> None:
         """Add a call that is no run in the job's state to the history, as that of a shard is."""
