@@ -180,6 +180,17 @@ def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
     assert id_of(SimpleNamespace(trace=1)) == id_of(SimpleNamespace(trace=2))
 
 
+class Invocation:
+    def __init__(self, deadline_ms):
+        self._deadline_ms = deadline_ms
+
+
+def test_a_context_that_holds_only_data_is_not_compared():
+    """Like the context of AWS Lambda, it has a new deadline in each retry, and no `==`."""
+    assert id_of([Invocation(1), Money(5)]) == id_of([Invocation(2), Money(5)])
+    assert id_of([Invocation(1), Money(5)]) != id_of([Invocation(1), Money(6)])
+
+
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
     assert id_of(20) == [
         "k1.59f7338dafe38a62a73658832481087122572335",

@@ -18,7 +18,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
-from types import MappingProxyType, MemberDescriptorType, NoneType
+from types import MappingProxyType, MemberDescriptorType, NoneType, SimpleNamespace
 from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
@@ -40,6 +40,7 @@ from quorate.recipes.codec.record_classes import (
 
 DIGEST_BYTES = 5
 DIGEST_MAX: int = 256**DIGEST_BYTES
+"""The largest digest. It is added to a digest to tell one kind from another."""
 UNKNOWN = 0
 """The untyped digest of arguments that cannot be compared. It matches every other one."""
 
@@ -86,13 +87,18 @@ class Digest(NamedTuple):
 
 
 def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Digest:
-    """Return the digest of the arguments of a command, or of a function that retries SQL."""
-    arguments, untyped, typed = _Arguments(bound), UNKNOWN, []
+    """Return the digest of the arguments of a command, or of a function that retries SQL.
+
+    Such a function is also given the context of its request, whose id and deadline differ with each
+    retry. So only `in_object` includes the instances of plain classes that do not define `==`.
+    """
+    arguments, untyped, typed = _Arguments(bound, in_object), UNKNOWN, []
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
         typed = arguments.typed_digests()
         makes_ids = len(typed) > 1  # the untyped digest would include them
         if arguments.has_plain:
-            typed += [DIGEST_MAX + it for it in _Arguments(bound, with_plain=True).typed_digests()]
+            plain = _Arguments(bound, in_object, with_plain=True).typed_digests()
+            typed += [DIGEST_MAX + it for it in plain]
         # In an object, 0.2.0 describes other classes in a way of its own.
         if not (makes_ids or (in_object and arguments.has_others)):
             untyped = arguments.digest(_Form.UNTYPED)
@@ -112,13 +118,16 @@ class _Field(NamedTuple):
 class _Arguments:
     """Describes the arguments of one call as text, in each of the forms."""
 
-    def __init__(self, bound: inspect.BoundArguments, *, with_plain: bool = False) -> None:
+    def __init__(
+        self, bound: inspect.BoundArguments, in_object: bool, *, with_plain: bool = False
+    ) -> None:
         # A release may rename a parameter, so its position counts, unless it has none.
         self._values = [
             (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
+        self._needs_eq = not in_object
         self._with_plain = with_plain
         self.has_plain = self.has_others = False
 
@@ -171,7 +180,7 @@ class _Arguments:
             return _name(cls, form) + self._fields(self._parts(value, form))
         self.has_others |= not isinstance(value, _BASIC_CONTAINERS)
         if not isinstance(value, _BASIC_CONTAINERS if form is _Form.UNTYPED else _CONTAINERS):
-            self.has_plain |= (is_data := _is_data(value, set()))
+            self.has_plain |= (is_data := _is_data(value, self._needs_eq, set()))
             if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
             return "None"  # such as a session or a web request, which differs with each retry
@@ -202,8 +211,8 @@ class _Arguments:
                 yield name, value, default, _Form.MIXED  # as a whole, it is no id and no time
 
     def _has_fields(self, value: object) -> bool:
-        is_plain = self._with_plain and not _is_scalar(value) and _is_data(value, set())
-        return is_plain or is_record(type(value))
+        may_be_plain = self._with_plain and not _is_scalar(value)
+        return is_record(type(value)) or (may_be_plain and _is_data(value, self._needs_eq, set()))
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -230,7 +239,7 @@ def _is_scalar(value: object) -> bool:
     return isinstance(value, _SCALARS) or _is_printable(type(value))
 
 
-def _is_data(value: Any, seen: set[int]) -> bool:
+def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
     if _is_scalar(value) or id(value) in seen:
@@ -238,12 +247,12 @@ def _is_data(value: Any, seen: set[int]) -> bool:
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
-        return all(_is_data(part, seen) for part in parts)
-    # A class without `==` does not say which instances are the same. It may be the context of a
-    # request, whose id and deadline differ with each retry.
-    if cls.__eq__ is object.__eq__ or callable(value) or hasattr(cls, "_sa_class_manager"):
+        return all(_is_data(part, needs_eq, seen) for part in parts)
+    if needs_eq and (cls.__eq__ is object.__eq__ or cls is SimpleNamespace):
         return False
-    return bool(_fields_of(value)) and all(_is_data(it, seen) for it in _attributes(value).values())
+    if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
+        return False
+    return all(_is_data(part, needs_eq, seen) for part in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
@@ -259,6 +268,8 @@ def _fields_of(value: Any) -> list[_Field]:
     cls: Any = type(value)
     if is_record(cls):
         return _record_fields(cls)
+    if cls is SimpleNamespace:
+        return [_Field(name, _ABSENT, is_assigned=False) for name in vars(value)]
     if not inspect.isfunction(cls.__init__):
         return []
     # A constructor that names nothing but its own attributes cannot call `uuid4` or read the clock.
