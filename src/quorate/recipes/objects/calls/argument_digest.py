@@ -212,7 +212,7 @@ class _Arguments:
 
     def _has_fields(self, value: object) -> bool:
         may_be_plain = self._with_plain and not _is_scalar(value)
-        return is_record(type(value)) or (may_be_plain and _is_data(value, self._needs_eq, set()))
+        return is_record(type(value)) or (may_be_plain and _is_data(value, True, set()))
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -239,6 +239,10 @@ def _is_scalar(value: object) -> bool:
     return isinstance(value, _SCALARS) or _is_printable(type(value))
 
 
+def _defines_eq(cls: Any) -> bool:
+    return cls.__eq__ is not object.__eq__ and cls is not SimpleNamespace
+
+
 def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
@@ -248,7 +252,7 @@ def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
         return all(_is_data(part, needs_eq, seen) for part in parts)
-    if needs_eq and (cls.__eq__ is object.__eq__ or cls is SimpleNamespace):
+    if needs_eq and not _defines_eq(cls):
         return False
     if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
         return False
@@ -273,8 +277,9 @@ def _fields_of(value: Any) -> list[_Field]:
     if not inspect.isfunction(cls.__init__):
         return []
     # A constructor that names nothing but its own attributes cannot call `uuid4` or read the clock.
+    # But a class without `==` may be a logger, whose optional parameter has the id of a request.
     attributes, code = _attributes(value), cls.__init__.__code__
-    may_fill = not attributes.keys() >= {*code.co_names, *code.co_freevars}
+    may_fill = not (_defines_eq(cls) and attributes.keys() >= {*code.co_names, *code.co_freevars})
     return [
         _Field(name, parameter.default, is_assigned=may_fill and _is_empty(parameter.default))
         for parameter in signature_of(cls.__init__).parameters.values()
