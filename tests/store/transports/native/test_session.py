@@ -10,7 +10,15 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from quorate import Code, Overloaded, RequestFailed, StoreFull, Unauthenticated, WriteResult
+from quorate import (
+    Code,
+    Overloaded,
+    PermissionDenied,
+    RequestFailed,
+    StoreFull,
+    Unauthenticated,
+    WriteResult,
+)
 from quorate.store.api import framing, limits, messages
 from quorate.store.api import messages as m
 from quorate.store.api.errors import OutcomeUnknown, Unavailable, outcome_of
@@ -610,6 +618,23 @@ async def test_a_rejection_of_one_copy_is_not_final_while_another_is_in_flight()
     assert error_of(writes.calls[0]) is Unauthenticated
     assert writes.calls[0].command == m.NoOp()
     assert writes.retry() == [[m.OpenSession(), m.NoOp()]]
+
+
+@pytest.mark.parametrize("was_executed", [False, True])
+@on_a_loop
+async def test_a_rejected_write_with_a_lost_copy_is_settled_by_a_noop(was_executed: bool) -> None:
+    """The connection breaks, and the resent write is denied. No response to the first copy will
+    ever come, so resending the write would keep its caller waiting until the timeout."""
+    writes = Writes(A)
+    writes.retry()
+    assert writes.session.on_rejected(rejection(2, 1, Code.PERMISSION_DENIED))
+    assert writes.retry() == [[m.OpenSession(), m.NoOp()]]
+
+    writes.respond(1, DONE, changed(7) if was_executed else Code.ABANDONED)
+    if was_executed:
+        assert writes.calls[0].future.result() == changed(7)
+    else:
+        assert error_of(writes.calls[0]) is PermissionDenied
 
 
 @pytest.mark.parametrize(("copies", "error"), [(1, Unauthenticated), (2, OutcomeUnknown)])
