@@ -555,3 +555,15 @@ async def test_the_largest_transaction_without_conditions_works_inside_a_fence(s
     with (await held_lock(site)).fenced():
         inside = await site.client.txn(then=puts)
     assert (inside.succeeded, len(inside.results)) == (outside.succeeded, len(outside.results))
+
+
+@pytest.mark.usefixtures("small_limit")
+@on_site
+async def test_a_transaction_that_leaves_no_room_for_its_fence_is_told_why(site):
+    """With its comparison, the transaction has 10 keys. It cannot be split, as a deletion can."""
+    absent, puts = Key("absent").version == 0, [Key(f"new/{n}").put("") for n in range(9)]
+    with (await held_lock(site)).fenced():
+        with pytest.raises(quorate.InvalidArgument, match="each lock of fenced"):
+            await site.client.txn(absent, then=puts)
+        assert await site.client.count(prefix="new/") == 0
+        assert (await site.client.txn(absent, then=puts[1:])).succeeded

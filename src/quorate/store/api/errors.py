@@ -497,8 +497,8 @@ _MESSAGES = {
     Code.LEASE_EXISTS: "a lease with this id already exists",
     Code.RESERVED_LEASE: "the lease belongs to a lock, a group or a job",
     Code.TOO_MANY_KEYS: (
-        "too many keys: the limit is 10,000 per command and per lease; split the work, for "
-        "example by deleting with a limit"
+        "too many keys: the limit is 10,000 per command and per lease, and in a transaction each "
+        "lock of fenced() counts as one; split the work, for example by deleting with a limit"
     ),
 }
 """The messages for the codes that the store returns in place of a result."""
