@@ -3,6 +3,7 @@
 import asyncio
 from collections import UserDict
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 from uuid import UUID, uuid4
@@ -12,8 +13,6 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, Session, 
 
 from quorate import InvalidType, InvalidValue
 from quorate.recipes.objects.calls.argument_digest import Digest
-from quorate.recipes.objects.calls.idempotency import digest_of_call
-from quorate.recipes.objects.schema.definition import CommandDefinition
 from quorate.sql import Aborted, Coordinator
 from quorate.sql.two_phase.branch import Branch, KeyLocked
 from quorate.sql.two_phase.databases import Database
@@ -178,6 +177,7 @@ def test_data_is_compared_and_what_differs_between_retries_is_not() -> None:
     assert id_of([Cart(20, Session())]) == id_of([Cart(20, Session())])
     assert id_of([Cart(20, Session())]) != id_of([Cart(30, Session())])
     assert id_of(Row(1)) == id_of(Row(2)) == id_of(UserDict(port=1))
+    assert id_of(SimpleNamespace(trace=1)) == id_of(SimpleNamespace(trace=2))
 
 
 class Invocation:
@@ -185,30 +185,10 @@ class Invocation:
         self._deadline_ms = deadline_ms
 
 
-class Callback(Invocation):
-    pass
-
-
-def test_a_class_without_equality_counts_only_by_its_name(accounts, pay, caplog):
-    """Like the context of AWS Lambda, it has a new deadline in each retry. That is reported."""
-    assert [pay(20, Invocation(1)), pay(20, Invocation(1))] == ["paid", None]
-    assert "counts as a retry" not in caplog.text
-    assert pay(20, Invocation(2)) is None
-    assert "counts as a retry" in caplog.text
-    for other in (30, Invocation(1)), (20, Callback(1)):
-        with pytest.raises(InvalidValue, match="other arguments"):
-            pay(*other)
-    assert accounts.moved() == (1, 1)
-
-
-def test_objects_and_atomic_commit_agree_on_what_is_a_retry():
-    values = [20, Cart(20), Money(20), Money(30), Invocation(1), Invocation(2), Callback(1), Row(1)]
-    command = CommandDefinition("Shop", "pay", lambda self, value: None)
-    in_object = [digest_of_call(command, (value,), {}) for value in values]
-    in_sql = [KeyedCall.of("7", lambda tx, value: None, (it,), {}).arguments for it in values]
-    assert [a.repeats(b) for a in in_object for b in in_object] == [
-        a.repeats(b) for a in in_sql for b in in_sql
-    ]
+def test_a_context_that_holds_only_data_is_not_compared():
+    """Like the context of AWS Lambda, it has a new deadline in each retry, and no `==`."""
+    assert id_of([Invocation(1), Money(5)]) == id_of([Invocation(2), Money(5)])
+    assert id_of([Invocation(1), Money(5)]) != id_of([Invocation(1), Money(6)])
 
 
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
@@ -221,8 +201,7 @@ def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
         "1503227829529",
         "2776242312470",
     ]
-    assert [id[-13:] for id in id_of(Invocation(20))[2:]] == ["2919091349648", "4218205956719"]
-    assert all(map(is_key_id, id_of(20) + id_of(Money(20)) + id_of(Invocation(20))))
+    assert all(map(is_key_id, id_of(20) + id_of(Money(20))))
 
 
 def test_arguments_that_cannot_be_compared_match_all_others() -> None:

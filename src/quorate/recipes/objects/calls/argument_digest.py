@@ -12,7 +12,6 @@ import enum
 import functools
 import hashlib
 import inspect
-import logging
 import numbers
 import re
 from collections import deque
@@ -24,7 +23,7 @@ from typing import Any, NamedTuple, get_args
 
 from quorate._util.frozen_time import real_class
 from quorate._util.introspection import signature_of
-from quorate.errors import InvalidType, InvalidValue
+from quorate.errors import InvalidType
 from quorate.recipes.codec.factories import (
     assigns,
     has_constant_default,
@@ -38,8 +37,6 @@ from quorate.recipes.codec.record_classes import (
     is_pydantic_model,
     is_record,
 )
-
-logger = logging.getLogger("quorate")
 
 DIGEST_BYTES = 5
 DIGEST_MAX: int = 256**DIGEST_BYTES
@@ -65,14 +62,6 @@ class _Form(enum.Enum):
     MIXED = enum.auto()  # the same, inside a field that the sender or its record may have filled
 
 
-class _Plain(enum.IntEnum):
-    """What a text includes of the instances of plain classes."""
-
-    NOTHING = 0
-    VALUES = 1  # the names of their classes, and the fields of those that define `==`
-    ALL = 2  # also the fields of the others, which may be the context of a request
-
-
 class Digest(NamedTuple):
     """What a key remembers of its call's arguments. It is stored, so it must never change.
 
@@ -80,8 +69,8 @@ class Digest(NamedTuple):
         untyped: The only digest that Quorate 0.2.0 stores and compares.
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
-            The same digests follow for each `_Plain` that includes more of these arguments, plus
-            that many times `DIGEST_MAX`.
+            If an argument is a plain value, such as `Money`, the same digests follow with those
+            values included. `DIGEST_MAX` is added to them.
     """
 
     untyped: int = UNKNOWN
@@ -90,48 +79,26 @@ class Digest(NamedTuple):
     def repeats(self, first: Digest) -> bool:
         """Check whether this call may be a retry of the first call with its key."""
         # The first call may come from another release, so compare the best digests that both have.
-        for plain in _Plain.VALUES, _Plain.NOTHING:
-            if (is_same := self._matches(first, plain)) is not None:
-                return is_same
+        for above in DIGEST_MAX, 0:
+            own, other = ({it for it in each.typed if it > above} for each in (self, first))
+            if own and other:
+                return not own.isdisjoint(other)
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
-
-    def require_retry_of(self, first: Digest, name: str, key: str) -> None:
-        """Raise InvalidValue unless this call of `name` may be a retry of the first with `key`."""
-        # Two guests send the same key. Without this check, the second would get the ticket of the
-        # first, and would believe that its own order had been placed.
-        if not self.repeats(first):
-            raise InvalidValue(
-                f"a call of {name} with the key {key!r} has committed, but with other arguments; "
-                "give each request its own key. A retry must repeat its arguments, so compute a "
-                f"value such as now() or uuid4() inside {name}"
-            )
-        if self._matches(first, _Plain.ALL) is False:
-            logger.warning(
-                "a call of %s with the key %r counts as a retry, although an instance of a plain "
-                "class differs from the first call's; if that is the request's data and not its "
-                "context, make the class a dataclass",
-                name,
-                key,
-            )
-
-    def _matches(self, first: Digest, plain: _Plain) -> bool | None:
-        """Check whether both have the same digest of one kind. Returns None if one has none."""
-        own, other = (
-            {it for it in each.typed if (it - 1) // DIGEST_MAX == plain} for each in (self, first)
-        )
-        return not own.isdisjoint(other) if own and other else None
 
 
 def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Digest:
-    """Return the digest of a call's arguments. `in_object` affects only that of Quorate 0.2.0."""
-    arguments, untyped, typed = _Arguments(bound, _Plain.NOTHING), UNKNOWN, []
+    """Return the digest of the arguments of a command, or of a function that retries SQL.
+
+    Such a function is also given the context of its request, whose id and deadline differ with each
+    retry. So only `in_object` includes the instances of plain classes that do not define `==`.
+    """
+    arguments, untyped, typed = _Arguments(bound, in_object), UNKNOWN, []
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
         typed = arguments.typed_digests()
         makes_ids = len(typed) > 1  # the untyped digest would include them
-        fuller = arguments
-        while fuller.omits_plain:
-            fuller = _Arguments(bound, _Plain(fuller.plain + 1))
-            typed += fuller.typed_digests()
+        if arguments.has_plain:
+            plain = _Arguments(bound, in_object, with_plain=True).typed_digests()
+            typed += [DIGEST_MAX + it for it in plain]
         # In an object, 0.2.0 describes other classes in a way of its own.
         if not (makes_ids or (in_object and arguments.has_others)):
             untyped = arguments.digest(_Form.UNTYPED)
@@ -151,20 +118,22 @@ class _Field(NamedTuple):
 class _Arguments:
     """Describes the arguments of one call as text, in each of the forms."""
 
-    def __init__(self, bound: inspect.BoundArguments, plain: _Plain) -> None:
+    def __init__(
+        self, bound: inspect.BoundArguments, in_object: bool, *, with_plain: bool = False
+    ) -> None:
         # A release may rename a parameter, so its position counts, unless it has none.
         self._values = [
             (name if parameter.kind is parameter.KEYWORD_ONLY else at, value, parameter.default)
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
-        self.plain = plain
-        self.omits_plain = self.has_others = False
+        self._needs_eq = not in_object
+        self._with_plain = with_plain
+        self.has_plain = self.has_others = False
 
     def typed_digests(self) -> list[int]:
         """Return the digests of which a retry has at least one."""
-        digests = dict.fromkeys(map(self.digest, (_Form.CHOSEN, _Form.WHOLE)))
-        return [self.plain * DIGEST_MAX + it for it in digests]
+        return list(dict.fromkeys(map(self.digest, (_Form.CHOSEN, _Form.WHOLE))))
 
     def digest(self, form: _Form) -> int:
         """Return the digest of the arguments in one form."""
@@ -211,13 +180,10 @@ class _Arguments:
             return _name(cls, form) + self._fields(self._parts(value, form))
         self.has_others |= not isinstance(value, _BASIC_CONTAINERS)
         if not isinstance(value, _BASIC_CONTAINERS if form is _Form.UNTYPED else _CONTAINERS):
-            if not _is_data(value, set()):
-                return "None"  # such as a session or a web request, which differs with each retry
-            # The context of AWS Lambda holds only data, and has a new deadline in each retry.
-            if self.plain >= (_Plain.VALUES if _defines_eq(cls) else _Plain.ALL):
+            self.has_plain |= (is_data := _is_data(value, self._needs_eq, set()))
+            if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
-            self.omits_plain = True
-            return _name(cls, form) if self.plain else "None"
+            return "None"  # such as a session or a web request, which differs with each retry
         if isinstance(value, set | frozenset):
             return _unordered(self._text(item, form) for item in value)
         if isinstance(value, list | tuple | deque):
@@ -245,8 +211,8 @@ class _Arguments:
                 yield name, value, default, _Form.MIXED  # as a whole, it is no id and no time
 
     def _has_fields(self, value: object) -> bool:
-        may_be_plain = self.plain > _Plain.NOTHING and not _is_scalar(value)
-        return is_record(type(value)) or (may_be_plain and _is_data(value, set()))
+        may_be_plain = self._with_plain and not _is_scalar(value)
+        return is_record(type(value)) or (may_be_plain and _is_data(value, True, set()))
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -277,7 +243,7 @@ def _defines_eq(cls: Any) -> bool:
     return cls.__eq__ is not object.__eq__ and cls is not SimpleNamespace
 
 
-def _is_data(value: Any, seen: set[int]) -> bool:
+def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
     if _is_scalar(value) or id(value) in seen:
@@ -285,10 +251,12 @@ def _is_data(value: Any, seen: set[int]) -> bool:
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
-        return all(_is_data(part, seen) for part in parts)
+        return all(_is_data(part, needs_eq, seen) for part in parts)
+    if needs_eq and not _defines_eq(cls):
+        return False
     if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
         return False
-    return all(_is_data(part, seen) for part in _attributes(value).values())
+    return all(_is_data(part, needs_eq, seen) for part in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
@@ -309,8 +277,9 @@ def _fields_of(value: Any) -> list[_Field]:
     if not inspect.isfunction(cls.__init__):
         return []
     # A constructor that names nothing but its own attributes cannot call `uuid4` or read the clock.
+    # But a class without `==` may be a logger, whose optional parameter has the id of a request.
     attributes, code = _attributes(value), cls.__init__.__code__
-    may_fill = not attributes.keys() >= {*code.co_names, *code.co_freevars}
+    may_fill = not (_defines_eq(cls) and attributes.keys() >= {*code.co_names, *code.co_freevars})
     return [
         _Field(name, parameter.default, is_assigned=may_fill and _is_empty(parameter.default))
         for parameter in signature_of(cls.__init__).parameters.values()
