@@ -191,15 +191,76 @@ def test_a_context_that_holds_only_data_is_not_compared():
     assert id_of([Invocation(1), Money(5)]) != id_of([Invocation(1), Money(6)])
 
 
+def is_retry(first, second):
+    try:
+        KeyedCall.of("7", lambda tx, value: None, (second,), {}).require_retry_of(id_of(first))
+    except InvalidValue:
+        return False
+    return True
+
+
+class Delivery:
+    def __init__(self, tag=None, redelivered=False):
+        self.tag, self.redelivered = tag, redelivered
+
+    def __eq__(self, other):
+        return vars(self) == vars(other)
+
+
+class Price:
+    def __init__(self, cents=0):
+        self.cents = cents
+
+    def __eq__(self, other):
+        return self.cents == other.cents
+
+    def __hash__(self):
+        return hash(self.cents)
+
+
+def test_a_redelivered_message_is_a_retry_although_its_context_defines_equality():
+    """`Delivery` is like `Basic.Deliver` of pika, and `Price` is like `Money` of py-moneyed."""
+    first = [Delivery(1), Price(5)]
+    assert is_retry(first, [Delivery(2, redelivered=True), Price(5)])
+    assert not is_retry(first, [Delivery(1), Price(6)])
+
+
+def test_a_value_may_hold_a_record_whose_fields_are_all_optional():
+    options = record("Options", is_express=(bool, False))
+    assert not is_retry(Money([5, options()]), Money([6, options()]))
+
+
+def test_a_proxy_is_not_read():
+    """A proxy for a context's variable is callable, and raises if it is read outside a request."""
+
+    class Proxy(Delivery):
+        def __call__(self): ...
+
+        @property
+        def __dict__(self):
+            pytest.fail("the proxy is read")
+
+    assert is_retry(Proxy(), Money(Proxy()))
+
+
+def test_earlier_releases_and_this_one_skip_each_others_rows_of_plain_classes():
+    """They compute those rows by other rules, and see only ids with the function's own number."""
+    function = "k1.59f7338dafe38a62a7365883248"
+    shared = [function + "0403716201753", function + "1503227829529"]
+    call = KeyedCall.of("7", lambda tx, value: None, (Money(20),), {})
+    call.require_retry_of([*shared, function + "2776242312470"])
+    assert [id for id in call.ids if id.startswith(function)] == shared
+
+
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
     assert id_of(20) == [
         "k1.59f7338dafe38a62a73658832481087122572335",
         "k1.59f7338dafe38a62a73658832482186634200111",
     ]
-    assert [id[-13:] for id in id_of(Money(20))] == [
-        "0403716201753",
-        "1503227829529",
-        "2776242312470",
+    assert [id[-14:] for id in id_of(Money(20))] == [
+        "80403716201753",
+        "81503227829529",
+        "90577219056918",
     ]
     assert all(map(is_key_id, id_of(20) + id_of(Money(20))))
 

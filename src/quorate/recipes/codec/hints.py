@@ -37,6 +37,11 @@ def options_of(annotation: Any) -> Iterator[Any]:
         yield NoneType if annotation is None else annotation
 
 
+def is_pydantic_url(cls: type) -> bool:
+    """Check whether a class is one of pydantic's URLs, such as `HttpUrl` or `PostgresDsn`."""
+    return cls.__name__.endswith(("Url", "Dsn")) and cls.__module__.startswith("pydantic")
+
+
 def stable_name(annotation: Any) -> str:
     """Return the name of a type, which is the same with each version of Python and of pydantic."""
     # pydantic makes a class for `Page[int | None]`, and names it as the running Python prints that.

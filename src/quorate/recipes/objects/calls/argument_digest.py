@@ -15,7 +15,7 @@ import inspect
 import numbers
 import re
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from decimal import Decimal
 from types import MappingProxyType, MemberDescriptorType, NoneType, SimpleNamespace
@@ -30,7 +30,7 @@ from quorate.recipes.codec.factories import (
     has_init_hook,
     makes_value,
 )
-from quorate.recipes.codec.hints import stable_name
+from quorate.recipes.codec.hints import is_pydantic_url, stable_name
 from quorate.recipes.codec.record_classes import (
     declarations,
     field_annotations,
@@ -40,7 +40,7 @@ from quorate.recipes.codec.record_classes import (
 
 DIGEST_BYTES = 5
 DIGEST_MAX: int = 256**DIGEST_BYTES
-"""The largest digest. It is added to a digest to tell one kind from another."""
+"""The largest digest."""
 UNKNOWN = 0
 """The untyped digest of arguments that cannot be compared. It matches every other one."""
 
@@ -70,7 +70,7 @@ class Digest(NamedTuple):
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
             If an argument is a plain value, such as `Money`, the same digests follow with those
-            values included. `DIGEST_MAX` is added to them.
+            values included. They are negative, so earlier releases with other rules skip them.
     """
 
     untyped: int = UNKNOWN
@@ -79,8 +79,8 @@ class Digest(NamedTuple):
     def repeats(self, first: Digest) -> bool:
         """Check whether this call may be a retry of the first call with its key."""
         # The first call may come from another release, so compare the best digests that both have.
-        for above in DIGEST_MAX, 0:
-            own, other = ({it for it in each.typed if it > above} for each in (self, first))
+        for kind in range(-DIGEST_MAX, 0), range(1, DIGEST_MAX + 1):
+            own, other = ({it for it in each.typed if it in kind} for each in (self, first))
             if own and other:
                 return not own.isdisjoint(other)
         return self.untyped == first.untyped or UNKNOWN in (self.untyped, first.untyped)
@@ -90,15 +90,14 @@ def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Dige
     """Return the digest of the arguments of a command, or of a function that retries SQL.
 
     Such a function is also given the context of its request, whose id and deadline differ with each
-    retry. So only `in_object` includes the instances of plain classes that do not define `==`.
+    retry. So only `in_object` includes the instances of plain classes that are not values.
     """
     arguments, untyped, typed = _Arguments(bound, in_object), UNKNOWN, []
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
         typed = arguments.typed_digests()
         makes_ids = len(typed) > 1  # the untyped digest would include them
         if arguments.has_plain:
-            plain = _Arguments(bound, in_object, with_plain=True).typed_digests()
-            typed += [DIGEST_MAX + it for it in plain]
+            typed += [-it for it in _Arguments(bound, in_object, with_plain=True).typed_digests()]
         # In an object, 0.2.0 describes other classes in a way of its own.
         if not (makes_ids or (in_object and arguments.has_others)):
             untyped = arguments.digest(_Form.UNTYPED)
@@ -127,7 +126,7 @@ class _Arguments:
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
-        self._needs_eq = not in_object
+        self._counts = None if in_object else _is_value
         self._with_plain = with_plain
         self.has_plain = self.has_others = False
 
@@ -180,7 +179,9 @@ class _Arguments:
             return _name(cls, form) + self._fields(self._parts(value, form))
         self.has_others |= not isinstance(value, _BASIC_CONTAINERS)
         if not isinstance(value, _BASIC_CONTAINERS if form is _Form.UNTYPED else _CONTAINERS):
-            self.has_plain |= (is_data := _is_data(value, self._needs_eq, set()))
+            self.has_plain |= (is_data := _is_data(value, self._counts, set()))
+            if self._with_plain and is_pydantic_url(cls):
+                return ascii(str(value))
             if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
             return "None"  # such as a session or a web request, which differs with each retry
@@ -212,7 +213,7 @@ class _Arguments:
 
     def _has_fields(self, value: object) -> bool:
         may_be_plain = self._with_plain and not _is_scalar(value)
-        return is_record(type(value)) or (may_be_plain and _is_data(value, True, set()))
+        return is_record(type(value)) or (may_be_plain and _is_data(value, _defines_eq, set()))
 
 
 def _unordered(texts: Iterable[str]) -> str:
@@ -236,14 +237,22 @@ def _is_printable(cls: type) -> bool:
 
 
 def _is_scalar(value: object) -> bool:
-    return isinstance(value, _SCALARS) or _is_printable(type(value))
+    return isinstance(value, _SCALARS) or _is_printable(type(value)) or is_pydantic_url(type(value))
 
 
-def _defines_eq(cls: Any) -> bool:
-    return cls.__eq__ is not object.__eq__ and cls is not SimpleNamespace
+def _defines_eq(value: object) -> bool:
+    return type(value).__eq__ is not object.__eq__ and type(value) is not SimpleNamespace
 
 
-def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
+def _is_value(value: Any) -> bool:
+    # A delivery of pika defines `==` too, but is mutable, and each of its parameters is optional.
+    cls: Any = type(value)
+    return _defines_eq(value) and bool(
+        is_record(cls) or cls.__hash__ or any(it.default is _ABSENT for it in _fields_of(value))
+    )
+
+
+def _is_data(value: Any, counts: Callable[[Any], bool] | None, seen: set[int]) -> bool:
     """Check whether a value holds nothing but data, unlike a session, a logger or a web request."""
     cls: Any = type(value)
     if _is_scalar(value) or id(value) in seen:
@@ -251,12 +260,12 @@ def _is_data(value: Any, needs_eq: bool, seen: set[int]) -> bool:
     seen.add(id(value))
     if isinstance(value, _CONTAINERS):
         parts = [*value, *value.values()] if isinstance(value, Mapping) else value
-        return all(_is_data(part, needs_eq, seen) for part in parts)
-    if needs_eq and not _defines_eq(cls):
+        return all(_is_data(part, counts, seen) for part in parts)
+    if callable(value) or (counts and not counts(value)):
         return False
-    if callable(value) or hasattr(cls, "_sa_class_manager") or not _fields_of(value):
+    if hasattr(cls, "_sa_class_manager") or not _fields_of(value):
         return False
-    return all(_is_data(part, needs_eq, seen) for part in _attributes(value).values())
+    return all(_is_data(part, counts, seen) for part in _attributes(value).values())
 
 
 def _attributes(value: object) -> dict[str, object]:
@@ -279,7 +288,7 @@ def _fields_of(value: Any) -> list[_Field]:
     # A constructor that names nothing but its own attributes cannot call `uuid4` or read the clock.
     # But a class without `==` may be a logger, whose optional parameter has the id of a request.
     attributes, code = _attributes(value), cls.__init__.__code__
-    may_fill = not (_defines_eq(cls) and attributes.keys() >= {*code.co_names, *code.co_freevars})
+    may_fill = not (_defines_eq(value) and attributes.keys() >= {*code.co_names, *code.co_freevars})
     return [
         _Field(name, parameter.default, is_assigned=may_fill and _is_empty(parameter.default))
         for parameter in signature_of(cls.__init__).parameters.values()
