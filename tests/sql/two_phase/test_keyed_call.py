@@ -222,6 +222,7 @@ def test_a_redelivered_message_is_a_retry_although_its_context_defines_equality(
     """`Delivery` is like `Basic.Deliver` of pika, and `Price` is like `Money` of py-moneyed."""
     first = [Delivery(1), Price(5)]
     assert is_retry(first, [Delivery(2, redelivered=True), Price(5)])
+    assert is_retry(first, [None, Price(5)])
     assert not is_retry(first, [Delivery(1), Price(6)])
 
 
@@ -243,13 +244,16 @@ def test_a_proxy_is_not_read():
     assert is_retry(Proxy(), Money(Proxy()))
 
 
-def test_earlier_releases_and_this_one_skip_each_others_rows_of_plain_classes():
-    """They compute those rows by other rules, and see only ids with the function's own number."""
+def test_a_release_without_negative_digests_shares_its_rows_with_this_one():
+    """It stores and sees only ids with the function's own number. It compares a delivery too."""
     function = "k1.59f7338dafe38a62a7365883248"
-    shared = [function + "0403716201753", function + "1503227829529"]
+    shared = [function + it for it in ("0403716201753", "1503227829529", "2776242312470")]
     call = KeyedCall.of("7", lambda tx, value: None, (Money(20),), {})
-    call.require_retry_of([*shared, function + "2776242312470"])
+    call.require_retry_of(shared)
     assert [id for id in call.ids if id.startswith(function)] == shared
+    with pytest.raises(InvalidValue, match="other arguments"):
+        KeyedCall.of("7", lambda tx, value: None, (Money(30),), {}).require_retry_of(shared)
+    assert id_of(Delivery(1))[2] != id_of(Delivery(2))[2]
 
 
 def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
@@ -257,10 +261,11 @@ def test_the_stored_id_never_changes_and_is_collected_like_a_key() -> None:
         "k1.59f7338dafe38a62a73658832481087122572335",
         "k1.59f7338dafe38a62a73658832482186634200111",
     ]
-    assert [id[-14:] for id in id_of(Money(20))] == [
-        "80403716201753",
-        "81503227829529",
-        "90577219056918",
+    assert [id[-13:] for id in id_of(Money(20))] == [
+        "0403716201753",
+        "1503227829529",
+        "2776242312470",
+        "0577219056918",
     ]
     assert all(map(is_key_id, id_of(20) + id_of(Money(20))))
 

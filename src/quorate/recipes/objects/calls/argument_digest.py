@@ -40,7 +40,7 @@ from quorate.recipes.codec.record_classes import (
 
 DIGEST_BYTES = 5
 DIGEST_MAX: int = 256**DIGEST_BYTES
-"""The largest digest."""
+"""The largest digest. It is added to a digest to tell one kind from another."""
 UNKNOWN = 0
 """The untyped digest of arguments that cannot be compared. It matches every other one."""
 
@@ -70,7 +70,8 @@ class Digest(NamedTuple):
         typed: The digests of the data that the sender has chosen, and of all data. A retry has the
             first if it parses the same request again, and the second if it loads a saved model.
             If an argument is a plain value, such as `Money`, the same digests follow with those
-            values included. They are negative, so earlier releases with other rules skip them.
+            values included: once plus `DIGEST_MAX`, without URLs and with each class that has `==`,
+            and once negated, by the whole rule. Some releases know only the first kind.
     """
 
     untyped: int = UNKNOWN
@@ -79,7 +80,8 @@ class Digest(NamedTuple):
     def repeats(self, first: Digest) -> bool:
         """Check whether this call may be a retry of the first call with its key."""
         # The first call may come from another release, so compare the best digests that both have.
-        for kind in range(-DIGEST_MAX, 0), range(1, DIGEST_MAX + 1):
+        for base in -DIGEST_MAX, DIGEST_MAX + 1, 1:
+            kind = range(base, base + DIGEST_MAX)
             own, other = ({it for it in each.typed if it in kind} for each in (self, first))
             if own and other:
                 return not own.isdisjoint(other)
@@ -92,12 +94,15 @@ def digest_of(bound: inspect.BoundArguments, *, in_object: bool = False) -> Dige
     Such a function is also given the context of its request, whose id and deadline differ with each
     retry. So only `in_object` includes the instances of plain classes that are not values.
     """
-    arguments, untyped, typed = _Arguments(bound, in_object), UNKNOWN, []
+    with_eq, values = (None, None) if in_object else (_defines_eq, _is_value)
+    arguments, untyped, typed = _Arguments(bound, with_eq), UNKNOWN, []
     with contextlib.suppress(InvalidType, RecursionError):  # a value may have a cycle
         typed = arguments.typed_digests()
         makes_ids = len(typed) > 1  # the untyped digest would include them
         if arguments.has_plain:
-            typed += [-it for it in _Arguments(bound, in_object, with_plain=True).typed_digests()]
+            plain = _Arguments(bound, with_eq, with_plain=True).typed_digests()
+            exact = _Arguments(bound, values, with_plain=True, with_urls=True).typed_digests()
+            typed += [DIGEST_MAX + it for it in plain] + [-it for it in exact]
         # In an object, 0.2.0 describes other classes in a way of its own.
         if not (makes_ids or (in_object and arguments.has_others)):
             untyped = arguments.digest(_Form.UNTYPED)
@@ -118,7 +123,12 @@ class _Arguments:
     """Describes the arguments of one call as text, in each of the forms."""
 
     def __init__(
-        self, bound: inspect.BoundArguments, in_object: bool, *, with_plain: bool = False
+        self,
+        bound: inspect.BoundArguments,
+        counts: Callable[[Any], bool] | None,
+        *,
+        with_plain: bool = False,
+        with_urls: bool = False,
     ) -> None:
         # A release may rename a parameter, so its position counts, unless it has none.
         self._values = [
@@ -126,8 +136,7 @@ class _Arguments:
             for at, (name, parameter) in enumerate(bound.signature.parameters.items())
             if (value := bound.arguments.get(name, _ABSENT)) is not _ABSENT
         ]
-        self._counts = None if in_object else _is_value
-        self._with_plain = with_plain
+        self._counts, self._with_plain, self._with_urls = counts, with_plain, with_urls
         self.has_plain = self.has_others = False
 
     def typed_digests(self) -> list[int]:
@@ -179,8 +188,9 @@ class _Arguments:
             return _name(cls, form) + self._fields(self._parts(value, form))
         self.has_others |= not isinstance(value, _BASIC_CONTAINERS)
         if not isinstance(value, _BASIC_CONTAINERS if form is _Form.UNTYPED else _CONTAINERS):
-            self.has_plain |= (is_data := _is_data(value, self._counts, set()))
-            if self._with_plain and is_pydantic_url(cls):
+            is_data, is_url = _is_data(value, self._counts, set()), is_pydantic_url(cls)
+            self.has_plain |= is_data or is_url
+            if is_url and self._with_urls:
                 return ascii(str(value))
             if is_data and self._with_plain:
                 return _name(cls, form) + self._fields(self._parts(value, form))
@@ -237,7 +247,7 @@ def _is_printable(cls: type) -> bool:
 
 
 def _is_scalar(value: object) -> bool:
-    return isinstance(value, _SCALARS) or _is_printable(type(value)) or is_pydantic_url(type(value))
+    return isinstance(value, _SCALARS) or _is_printable(type(value))
 
 
 def _defines_eq(value: object) -> bool:
