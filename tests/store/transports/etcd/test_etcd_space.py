@@ -19,7 +19,7 @@ from quorate.store.transports.etcd import space
 from quorate.store.transports.etcd.channel import Channel
 from support.recipes.objects import KillableClient
 from support.servers.etcd import Etcd
-from support.waiting import HANG_S
+from support.waiting import HANG_S, eventually
 
 pytestmark = pytest.mark.external
 
@@ -50,7 +50,7 @@ async def sell(till, key):
     return int(await till.call_idempotent(str(key), Till.sell))
 
 
-async def sell_for_hours(url, monkeypatch, calls):
+async def sell_for_hours(url, monkeypatch, calls, *, awaits_problem=False):
     """Make a call each minute. Returns the results of retries of the first and the last call."""
     real_time = time.time
     async with quorate.AsyncClient(url, timeout=HANG_S) as client:
@@ -60,6 +60,8 @@ async def sell_for_hours(url, monkeypatch, calls):
             assert await sell(till, number) == number
             if number % 10 == 0:
                 await client.compact(await client.put("another program", "1"))
+        if awaits_problem:
+            await eventually(lambda: client.health().problems)
         return await sell(till, 1), await sell(till, calls), client.health().problems
 
 
@@ -70,6 +72,20 @@ def test_keys_are_forgotten_before_a_small_etcd_is_full(monkeypatch):
         assert etcd.ctl("alarm", "list") == ""
     assert (first, last, problem.reason) == (301, 300, quorate.HealthReason.KEYS_FORGOTTEN)
     assert "--quota-backend-bytes" in problem.remedy
+
+
+@pytest.mark.parametrize(("calls", "is_forgotten"), [(35, False), (60, True)])
+def test_keys_get_a_fifth_of_the_room_before_space_is_low(etcd, monkeypatch, calls, is_forgotten):
+    """etcd always reports a quarter of its quota as used, so 8.2 MB are free below 90 %. The keys
+    have a fifth of the room at a quarter of that, which is 41 results."""
+
+    async def measure(meter, deadline):
+        meter._size_bytes, meter._quota_bytes = QUOTA_BYTES // 4, QUOTA_BYTES
+
+    monkeypatch.setattr(space.SpaceMeter, "_measure", measure)
+    selling = sell_for_hours(etcd.url, monkeypatch, calls, awaits_problem=is_forgotten)
+    first, last, _ = asyncio.run(selling)
+    assert (first, last) == (calls + 1 if is_forgotten else 1, calls)
 
 
 def test_keys_stay_in_an_etcd_that_has_room(etcd, monkeypatch):
@@ -162,10 +178,19 @@ def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monk
         assert etcd.ctl("alarm", "list") == ""
 
 
-@pytest.mark.parametrize(("objects", "is_swept"), [(35, False), (48, True)])
-def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept):
+@pytest.mark.parametrize(
+    ("objects", "is_swept", "flags"),
+    [
+        pytest.param(35, False, {}, id="enough-room"),
+        pytest.param(48, True, {}, id="short-room"),
+        pytest.param(48, True, {"backend_batch_limit": 1}, id="size-follows-each-write"),
+        pytest.param(48, True, {"backend_batch_interval": "1h"}, id="size-lags-whole-sweep"),
+    ],
+)
+def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept, flags):
     """Each object has 200 kB in its log, so 35 take 56 % of the quota, and 48 take 77 %. Nobody
-    compacts the history. A snapshot of each would double the usage."""
+    compacts the history. A snapshot of each would double the usage, so a sweep must stop at 90 %,
+    give or take two snapshots, however late etcd commits the size of its database."""
     monkeypatch.setattr(reclamation, "SWEEP_S", HANG_S)
 
     async def sweep():
@@ -182,7 +207,8 @@ def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept):
             await asyncio.to_thread(etcd.ctl, "defrag")
             return before, (await core.space()).used_share
 
-    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+    with Etcd(quota_backend_bytes=QUOTA_BYTES, **flags) as etcd:
         before, after = asyncio.run(sweep())
         assert etcd.ctl("alarm", "list") == ""
     assert (before > 0.5, after > before + 0.01) == (True, is_swept)
+    assert not is_swept or after == pytest.approx(space.USABLE_SHARE, abs=0.035)
