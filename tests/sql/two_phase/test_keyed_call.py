@@ -8,6 +8,7 @@ from typing import Any
 from unittest import mock
 from uuid import UUID, uuid4
 
+import pydantic
 import pytest
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, Session, mapped_column
 
@@ -199,12 +200,14 @@ def is_retry(first, second):
     return True
 
 
-class Delivery:
-    def __init__(self, tag=None, redelivered=False):
-        self.tag, self.redelivered = tag, redelivered
-
+class Comparable:
     def __eq__(self, other):
         return vars(self) == vars(other)
+
+
+class Delivery(Comparable):
+    def __init__(self, tag=None, redelivered=False):
+        self.tag, self.redelivered = tag, redelivered
 
 
 class Price:
@@ -226,8 +229,31 @@ def test_a_redelivered_message_is_a_retry_although_its_context_defines_equality(
     assert not is_retry(first, [Delivery(1), Price(6)])
 
 
+class Tip:
+    def __init__(self, cents=0):
+        self.cents = cents
+
+    def __eq__(self, other):
+        return self.cents == other.cents
+
+
+class Fee(Comparable):
+    def __init__(self, cents):
+        self.cents = cents
+
+
+class Discount(Price):
+    pass
+
+
+@pytest.mark.parametrize("cls", [Tip, Fee, Discount], ids=["own", "required", "hashable"])
+def test_a_value_has_its_own_equality_or_a_required_parameter_or_a_hash(cls):
+    assert is_retry(cls(5), cls(5))
+    assert not is_retry(cls(5), cls(6))
+
+
 def test_a_value_may_hold_a_record_whose_fields_are_all_optional():
-    options = record("Options", is_express=(bool, False))
+    options = pydantic.create_model("Options", is_express=(bool, False))
     assert not is_retry(Money([5, options()]), Money([6, options()]))
 
 

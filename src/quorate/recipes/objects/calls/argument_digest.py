@@ -255,10 +255,11 @@ def _defines_eq(value: object) -> bool:
 
 
 def _is_value(value: Any) -> bool:
-    # A delivery of pika defines `==` too, but is mutable, and each of its parameters is optional.
+    # A delivery of pika inherits `==`, but is mutable, and each of its parameters is optional.
     cls: Any = type(value)
+    is_declared = is_record(cls) or cls.__hash__ or "__eq__" in vars(cls)
     return _defines_eq(value) and bool(
-        is_record(cls) or cls.__hash__ or any(it.default is _ABSENT for it in _fields_of(value))
+        is_declared or any(it.default is _ABSENT for it in _fields_of(value))
     )
 
 
