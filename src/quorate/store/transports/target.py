@@ -8,6 +8,7 @@ from types import MappingProxyType
 
 from quorate.store.api.errors import Unsupported
 from quorate.store.api.published_revision import StoreRevision
+from quorate.store.api.results import LOW_SPACE_SHARE
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Members
 from quorate.store.config.location import Where
@@ -48,6 +49,7 @@ class StoreTarget(ABC):
             gets the time that the lease has left, if that is more than the client's timeout.
         meters_keys: Whether the store knows the size of a range of keys, and says in the result of
             a write when space is low. If not, it only tells its total usage when it is asked.
+        low_space_share: Above this share of its quota, clients reclaim space.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
         complete_ids: The former ids of the store under which it has certainly lost no write. Known
@@ -64,6 +66,7 @@ class StoreTarget(ABC):
     has_queue_watches = True
     has_slow_renewals = False
     meters_keys = True
+    low_space_share = LOW_SPACE_SHARE
     renewal_validity_s = math.inf
     complete_ids: frozenset[int] = frozenset()
     restart_ids: frozenset[int] = frozenset()

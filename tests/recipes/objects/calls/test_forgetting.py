@@ -9,7 +9,7 @@ import pytest
 
 import quorate
 from quorate import AsyncClient, HealthReason
-from quorate.recipes.objects.calls.forgetting import Allowance
+from quorate.recipes.objects.calls.forgetting import EXEMPT_BYTES, Allowance, shared_limit
 from quorate.store.api.results import Space
 from support.recipes.objects import Site, on_site
 
@@ -100,6 +100,39 @@ async def test_the_oldest_keys_go_first_and_only_if_room_is_short(site: Site) ->
         await sell(till, share)
         await asyncio.sleep(30)
         assert [await sell(till, "old"), await sell(till, "young")] == sales
+
+
+@pytest.mark.slow
+@on_site
+async def test_objects_do_not_share_a_limit_in_a_store_with_a_reserve(site: Site) -> None:
+    """The keys of eight objects take 60 % of the quota, and each has less than a fifth."""
+    for number in range(8):
+        async with site.client.replicated(f"till {number}", Till) as till:
+            for key in range(1, 11):
+                await sell(till, key)
+    await use_up(site, 0.6)
+    await asyncio.sleep(1200)
+    await site.client.put("other", "data")  # which starts a sweep
+    await asyncio.sleep(30)
+    assert await sell(site.client.replicated("till 0", Till), 1) == 1
+
+
+@pytest.mark.parametrize(
+    ("sizes", "free_bytes", "limit"),
+    [
+        pytest.param([], 800, math.inf, id="no-object"),
+        pytest.param([100, 100], 800, math.inf, id="exactly-a-fifth"),
+        pytest.param([200, 200], 600, 50, id="equal-objects"),
+        pytest.param([300, 10, 90], 600, 45, id="a-small-object-keeps-all"),
+        pytest.param([0] * 1000, 0, math.inf, id="only-exempt-objects"),
+        pytest.param([200, 200, -1000], 600, 50, id="an-exemption-is-not-passed-on"),
+        pytest.param([500, 500], -300, 50, id="no-free-space"),
+    ],
+)
+def test_keys_above_a_fifth_of_the_room_are_cut_to_a_tenth(sizes, free_bytes, limit):
+    """The figures leave out the exempt bytes. Where keys are cut, the room is 1000."""
+    space = Space("", used_share=0.5, free_bytes=free_bytes)
+    assert shared_limit([EXEMPT_BYTES + size for size in sizes], space) == EXEMPT_BYTES + limit
 
 
 def test_a_snapshot_in_progress_is_no_shortage() -> None:

@@ -1,4 +1,4 @@
-"""Idempotency keys with the default retention never raise etcd's alarm."""
+"""Idempotency keys with the default retention make way before they raise etcd's alarm."""
 
 import asyncio
 import contextlib
@@ -12,8 +12,9 @@ import quorate
 from quorate.client.async_client import core_of
 from quorate.recipes.objects.maintenance import reclamation
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
+from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.errors import PermissionDenied
-from quorate.store.api.messages import Revoke
+from quorate.store.api.messages import Put, Revoke
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd import space
 from quorate.store.transports.etcd.channel import Channel
@@ -74,18 +75,81 @@ def test_keys_are_forgotten_before_a_small_etcd_is_full(monkeypatch):
     assert "--quota-backend-bytes" in problem.remedy
 
 
-@pytest.mark.parametrize(("calls", "is_forgotten"), [(35, False), (60, True)])
-def test_keys_get_a_fifth_of_the_room_before_space_is_low(etcd, monkeypatch, calls, is_forgotten):
-    """etcd always reports a quarter of its quota as used, so 8.2 MB are free below 90 %. The keys
-    have a fifth of the room at a quarter of that, which is 41 results."""
+@pytest.fixture
+def own_etcd():
+    """In a shared etcd, the lease of one test's sweep would stop the sweep of the next test."""
+    with Etcd() as etcd:
+        yield etcd
+
+
+def report_usage(monkeypatch, share):
+    """Let any etcd seem to have used this share of QUOTA_BYTES, whatever is written to it."""
 
     async def measure(meter, deadline):
-        meter._size_bytes, meter._quota_bytes = QUOTA_BYTES // 4, QUOTA_BYTES
+        meter._size_bytes, meter._quota_bytes = int(share * QUOTA_BYTES), QUOTA_BYTES
 
     monkeypatch.setattr(space.SpaceMeter, "_measure", measure)
-    selling = sell_for_hours(etcd.url, monkeypatch, calls, awaits_problem=is_forgotten)
+
+
+@pytest.mark.parametrize(("calls", "is_forgotten"), [(35, False), (60, True)])
+def test_the_keys_of_an_object_get_a_fifth_of_the_room(own_etcd, monkeypatch, calls, is_forgotten):
+    """etcd always reports a quarter of its quota as used, so 8.2 MB are free below 90 %. The keys
+    have a fifth of the room at a quarter of that, which is 41 results."""
+    report_usage(monkeypatch, 0.25)
+    selling = sell_for_hours(own_etcd.url, monkeypatch, calls, awaits_problem=is_forgotten)
     first, last, _ = asyncio.run(selling)
     assert (first, last) == (calls + 1 if is_forgotten else 1, calls)
+
+
+async def fill_tills(url, calls_by_name):
+    async with quorate.AsyncClient(url, timeout=HANG_S) as client:
+        for name, calls in calls_by_name.items():
+            async with client.replicated(name, Till) as till:
+                for number in range(1, calls + 1):
+                    await sell(till, number)
+
+
+@pytest.mark.parametrize(("calls", "is_forgotten"), [(8, False), (30, True)])
+def test_all_objects_share_that_fifth(own_etcd, monkeypatch, calls, is_forgotten):
+    """As above, there is room for 41 results. Each of four busy objects has fewer, and together
+    they have 32 or 120. The key of a quiet object stays, and a damaged object does not matter."""
+    calls_by_name = {"quiet": 1} | {f"busy {number}": calls for number in range(4)}
+    real_time = time.time
+
+    async def sweep_and_retry():
+        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
+            core = core_of(client)
+            await core.write(Put(MachineLog(core, "damaged", None)._manifest_key, b"?" * 50_000))
+            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
+            return [
+                [await sell(client.replicated(name, Till), key) for key in (last, 1)]
+                for name, last in calls_by_name.items()
+            ]
+
+    asyncio.run(fill_tills(own_etcd.url, calls_by_name))
+    report_usage(monkeypatch, 0.25)
+    monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
+    quiet, *busy = asyncio.run(sweep_and_retry())
+    assert (quiet, busy) == ([1, 1], 4 * [[calls, calls + 1 if is_forgotten else 1]])
+
+
+def test_a_sweep_reads_only_large_objects_to_add_up_their_keys(own_etcd, monkeypatch):
+    """The first two pages of a listing are too short to show whether an object is small."""
+    key_bytes = mock.AsyncMock(return_value=0)
+
+    async def sweep():
+        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
+            await reclamation.sweeper_of(core_of(client)).sweep_if_due(
+                core_of(client), lambda: False
+            )
+
+    asyncio.run(fill_tills(own_etcd.url, {"z": 1}))
+    monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 10)
+    asyncio.run(fill_tills(own_etcd.url, dict.fromkeys("abcdefgh", 1)))
+    report_usage(monkeypatch, 0.25)
+    monkeypatch.setattr(reclamation, "_key_bytes", key_bytes)
+    asyncio.run(sweep())
+    assert {call.args[0].name for call in key_bytes.call_args_list} - {"a", "b"} == {"z"}
 
 
 def test_keys_stay_in_an_etcd_that_has_room(etcd, monkeypatch):

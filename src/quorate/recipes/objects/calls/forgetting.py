@@ -4,12 +4,14 @@ This applies only to keys whose retention is the default. A program that has pas
 it, so its keys stay even in a full store.
 
 The time for which keys are kept follows from the store's usage alone. All processes therefore agree
-on it without talking to each other, and the oldest keys of all objects go first.
+on it without talking to each other, and the oldest keys of all objects go first. Their size is
+limited too: for each object, and on etcd for all objects together.
 """
 
 import math
 import time
-from collections.abc import Iterator
+from collections import deque
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import msgspec
@@ -30,6 +32,9 @@ SHORTEST_SHARE = 0.95
 ROOM_SHARE = 1 / 5
 """The keys of one object may use this share of the room that the other data leaves. While an object
 stores a snapshot, the store also has its former snapshot, and a log of about the same size."""
+EXEMPT_BYTES = 4096
+"""On etcd, all objects together get that share, apart from so many bytes of keys each. Otherwise a
+store with many small objects would forget the only key of each."""
 SLACK = 1.125
 """Keys are forgotten once they exceed a limit by this factor, so that they go in batches."""
 REMEDY = (
@@ -45,7 +50,7 @@ class Allowance(NamedTuple):
     size_bytes: float
 
     @classmethod
-    def within(cls, space: Space, state_bytes: int) -> Allowance:
+    def within(cls, space: Space, state_bytes: int, limit_bytes: float = math.inf) -> Allowance:
         """Return the allowance of an object, given its keys in the store and its state's size."""
         share = space.used_share
         # The object's log and its former snapshot are about to be freed. If they counted, a look at
@@ -55,8 +60,9 @@ class Allowance(NamedTuple):
         step = min(max((share - SHORT_SHARE) / (SHORTEST_SHARE - SHORT_SHARE), 0), 1)
         retention_s = DEFAULT_RETENTION_S * (RETENTION_MIN_S / DEFAULT_RETENTION_S) ** step
         room_bytes = max(space.free_bytes, 0) + max(space.size_bytes, state_bytes)
+        size_bytes = min(ROOM_SHARE * room_bytes / SLACK, limit_bytes)
         # Without any shortage, a table that outlives the day is left to expire as a whole.
-        return cls(retention_s if step else math.inf, ROOM_SHARE * room_bytes / SLACK)
+        return cls(retention_s if step else math.inf, size_bytes)
 
     def is_exceeded_by(self, oldest_at: float, size_bytes: int) -> bool:
         """Check whether keys must be forgotten, given the oldest one's time and their size."""
@@ -82,6 +88,24 @@ class _Notice(msgspec.Struct):
 
     kept_s: int
     until: int
+
+
+def shared_limit(key_bytes: Iterable[int], space: Space) -> float:
+    """Return how many bytes of keys each object on etcd may keep, given how many each has.
+
+    Keys that exceed their share are cut to half of it, at the expense of the largest objects.
+    """
+    # To forget keys on etcd adds a snapshot to the history, and frees nothing until that is
+    # compacted. If keys could grow until room is short, or were cut in many small steps, those
+    # snapshots would raise etcd's alarm.
+    sizes = deque(sorted(max(size - EXEMPT_BYTES, 0) for size in key_bytes))
+    share_bytes = ROOM_SHARE * (max(space.free_bytes, 0) + sum(sizes))
+    if sum(sizes) <= share_bytes:
+        return math.inf
+    left_bytes = share_bytes / 2
+    while sizes[0] * len(sizes) < left_bytes:
+        left_bytes -= sizes.popleft()
+    return EXEMPT_BYTES + left_bytes / len(sizes)
 
 
 def oldest_time(document: Document) -> float:

@@ -41,6 +41,9 @@ class EtcdCluster(StoreTarget):
     has_queue_watches = False
     has_slow_renewals = True
     meters_keys = False
+    # etcd has no reserve, and keeps each snapshot in its history. If idempotency keys could take
+    # half of the quota, the snapshots that shrink them would raise its alarm.
+    low_space_share = 0.2
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
