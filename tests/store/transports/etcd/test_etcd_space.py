@@ -31,6 +31,11 @@ RECEIPT_BYTES = 50_000
 @dataclass
 class Till:
     sales: int = 0
+    stock: str = ""
+
+    @quorate.command
+    def restock(self, size: int) -> None:
+        self.stock = "x" * size
 
     @quorate.command
     def sell(self) -> str:
@@ -43,8 +48,9 @@ class Page:
     text: str = ""
 
     @quorate.command
-    def fill(self) -> None:
+    def fill(self, receipt_bytes: int = 0) -> str:
         self.text = "x" * 200_000
+        return "x" * receipt_bytes
 
 
 async def sell(till, key):
@@ -101,18 +107,22 @@ def test_the_keys_of_an_object_get_a_fifth_of_the_room(own_etcd, monkeypatch, ca
     assert (first, last) == (calls + 1 if is_forgotten else 1, calls)
 
 
-async def fill_tills(url, calls_by_name):
+async def fill_tills(url, calls_by_name, stocks=frozendict()):
     async with quorate.AsyncClient(url, timeout=HANG_S) as client:
         for name, calls in calls_by_name.items():
             async with client.replicated(name, Till) as till:
+                await till.call(Till.restock, stocks.get(name, 0))
                 for number in range(1, calls + 1):
                     await sell(till, number)
 
 
-@pytest.mark.parametrize(("calls", "is_forgotten"), [(8, False), (30, True)])
-def test_all_objects_share_that_fifth(own_etcd, monkeypatch, calls, is_forgotten):
+@pytest.mark.parametrize(
+    ("calls", "stock_bytes", "is_forgotten"), [(8, 0, False), (30, 0, True), (30, 1_600_000, True)]
+)
+def test_all_objects_share_that_fifth(own_etcd, monkeypatch, calls, stock_bytes, is_forgotten):
     """As above, there is room for 41 results. Each of four busy objects has fewer, and together
-    they have 32 or 120. The key of a quiet object stays, and a damaged object does not matter."""
+    they have 32 or 120. The key of a quiet object stays. It does not matter whether an object is
+    damaged, or has more other data than keys."""
     calls_by_name = {"quiet": 1} | {f"busy {number}": calls for number in range(4)}
     real_time = time.time
 
@@ -126,11 +136,57 @@ def test_all_objects_share_that_fifth(own_etcd, monkeypatch, calls, is_forgotten
                 for name, last in calls_by_name.items()
             ]
 
-    asyncio.run(fill_tills(own_etcd.url, calls_by_name))
+    asyncio.run(fill_tills(own_etcd.url, calls_by_name, {"busy 0": stock_bytes}))
     report_usage(monkeypatch, 0.25)
     monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
     quiet, *busy = asyncio.run(sweep_and_retry())
     assert (quiet, busy) == ([1, 1], 4 * [[calls, calls + 1 if is_forgotten else 1]])
+
+
+def test_an_interrupted_sweep_does_not_keep_its_limit(own_etcd, monkeypatch):
+    """A sweep finds 32 results where 12 have room, and stops. It continues when 41 have room."""
+    names, real_time = [f"till {number}" for number in range(4)], time.time
+
+    async def sweep_and_retry():
+        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
+            core = core_of(client)
+            report_usage(monkeypatch, 0.71)
+            await reclamation.sweeper_of(core)._step(core, is_full=False)
+            report_usage(monkeypatch, 0.25)
+            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
+            return [await sell(client.replicated(name, Till), 1) for name in names]
+
+    asyncio.run(fill_tills(own_etcd.url, dict.fromkeys(names, 8)))
+    monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
+    assert asyncio.run(sweep_and_retry()) == [1] * 4
+
+
+@pytest.mark.parametrize(("receipt_bytes", "is_swept"), [(10, False), (300_000, True)])
+def test_a_sweep_rewrites_an_object_only_if_half_of_it_has_expired(
+    own_etcd, monkeypatch, receipt_bytes, is_swept
+):
+    """An object has 200 kB and an expired key. A snapshot for a few bytes would add much more than
+    that to the history, whenever a key expires."""
+    real_time = time.time
+
+    async def fill():
+        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
+            page = client.replicated("page", Page, idempotency_ttl=600)
+            await page.call_idempotent("key", Page.fill, receipt_bytes)
+
+    async def sweep():
+        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
+            core = core_of(client)
+            before = await (log := MachineLog(core, "page", None)).read_manifest()
+            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
+            return before, await log.read_manifest()
+
+    monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
+    asyncio.run(fill())
+    report_usage(monkeypatch, 0.25)
+    monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
+    before, after = asyncio.run(sweep())
+    assert (len(before.expiries), len(after.expiries)) == (1, 0 if is_swept else 1)
 
 
 def test_a_sweep_reads_only_large_objects_to_add_up_their_keys(own_etcd, monkeypatch):
