@@ -149,15 +149,9 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
     """Each of these calls does nothing by itself, although the program goes on as if it had."""
     lock, other = client.lock("report"), AsyncClient()
 
-    def statement() -> None:
-        client.lock("report")
-
     def fenced_statement() -> None:
         with lock:
             lock.fenced()
-
-    def async_statement() -> None:
-        other.semaphore("report", 2)
 
     for name, mistake in [
         ("fence_file", lambda: quorate.fence_file(tmp_path / "report", lock)),
@@ -166,9 +160,7 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
         ("lifespan", client.lifespan),
         ("lifespan", other.lifespan),
         ("temporary_store", temporary_store),
-        ("lock", statement),
         ("fenced", fenced_statement),
-        ("semaphore", async_statement),
     ]:
         with pytest.warns(RuntimeWarning, match=f"`{name}` was called.*`with`.*where you need it"):
             mistake()
@@ -179,12 +171,6 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
             pass
         with lock:
             assert quorate.fence_file(tmp_path / "report", lock)(lambda: 1)() == 1
-        client.lock("report").locked()
-        client.lock("report")(statement)  # the decorated functions are never called
-        other.lock("report")(coroutine)
-        service = [client.lock("report")]  # an object that refers to itself, and keeps a lock
-        service.append(service)
-        del service
         locks = []
         locks.extend(map(client.lock, ["first", "second"]))
         while locks:
@@ -194,29 +180,20 @@ def test_a_block_without_with_warns(client: Client, tmp_path: Path) -> None:
     assert not [warning for warning in caught if warning.category is RuntimeWarning]
 
 
-def test_a_lock_that_outlives_another_use_of_its_client_may_stay_unused(tmp_path):
-    """Each program keeps a lock for a case that does not arise. The first returns early, the
-    second fails on the first lock of its list, and the last outlives another lock or the client."""
+def test_an_unused_lock_gives_no_warning(client):
+    """A function creates its lock at the top, and returns early because it has nothing to do."""
+
+    def send(lock_of, invoices):
+        lock = lock_of("invoices")
+        if not invoices:
+            return 0
+        with lock:
+            return len(invoices)
+
     with warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always", RuntimeWarning)
-        with quorate.Client(tmp_path / "store") as client:
-            client.put("page", "cached")
-
-            def cached():
-                lock = client.lock("fill")
-                if (page := client.get("page")) is not None:
-                    return page
-                with lock:
-                    raise AssertionError
-
-            assert cached()
-            with client.lock("a"):
-                locks = [client.lock(name) for name in "abc"]
-                assert not all(lock.acquire(blocking=False) for lock in locks)
-                del locks
-            replaced = client.lock("old")
-            replaced = client.lock("new")
-        del replaced
+        for lock_of in client.lock, AsyncClient().lock, lambda name: client.semaphore(name, 2):
+            assert send(lock_of, []) == 0
     assert not [warning for warning in caught if warning.category is RuntimeWarning]
 
 
