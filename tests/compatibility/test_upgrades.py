@@ -177,10 +177,6 @@ def test_a_cluster_can_go_back_until_its_format_is_raised(
             cluster.stop_replica(first)
             assert cluster.start_replica(first, old).wait() != 0
             assert "version" in cluster.replicas[first].output.rpartition("quorate: ")[2]
-            if old.version == "0.1.0":  # it adds a traceback if it has fetched the newer state
-                traceback = r"(newer version of Quorate .*\n)Traceback(?s:.*)"
-                output = re.sub(traceback, r"\1", cluster.replicas[first].output)
-                (tmp_path / f"{first}.log").write_text(output)
             cluster.start_replica(first, new)
             cluster.write_snapshots()
 

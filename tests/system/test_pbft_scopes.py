@@ -1,27 +1,22 @@
 """A signature is valid in one store only, although a rehearsal on copies has production's keys."""
 
 import asyncio
-import re
 from typing import Any
-from unittest import mock
 
 import pytest
 from msgspec.structs import replace
 
 from campaigns.wrong_volumes import PRODUCTION, Volume
 from campaigns.wrong_volumes_pbft import PbftSite
-from quorate import AsyncClient, IncompatibleVersion
-from quorate.admin.status import cluster_status
+from quorate import AsyncClient
 from quorate.kernel import Message
 from quorate.protocols.byzantine.pbft.messages import Commit, Decision, PrePrepare, Request
 from quorate.store.api.pbft.labels import Stage, StoreLabel
 from quorate.store.api.pbft.signed_config import new_private_key, signed_by
 from quorate.store.replication.pbft.execution import NEW_ID_PREFIX
-from quorate.store.transports.pbft.quorum_connection import PbftConnector
-from quorate.store.transports.pbft.store_choice import StoreChoice
 from support.system.liars.forgery import rewrites
-from system.test_pbft_rejoining import misreports, replica
-from system.test_pbft_volumes import on_site, purpose, target_of
+from system.test_pbft_rejoining import replica
+from system.test_pbft_volumes import on_site, purpose
 
 
 async def start_copies(site: PbftSite, *, signed: bool = True) -> None:
@@ -168,44 +163,3 @@ async def test_a_moved_cluster_restarts_from_a_log_with_former_signatures(site: 
     site.world.host("n3").crash()
     async with AsyncClient(site.members) as client:
         assert await purpose(client) == "paid"
-
-
-# Quorate 0.1 has no scopes.
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("is_moved", [True, False])
-def test_a_client_without_scopes_is_refused_only_by_a_moved_cluster(is_moved: bool) -> None:
-    async def test(site: PbftSite) -> None:
-        await (start_copies(site) if is_moved else site.create_store(PRODUCTION))
-        with (
-            mock.patch.multiple(StoreChoice, label=lambda _: b"", scope=lambda *_: ""),
-            mock.patch.object(PbftConnector, "is_replayable", False),
-        ):
-            async with AsyncClient(site.members) as client:
-                if not is_moved:
-                    await client.put("key", "value")
-                    return
-                with pytest.raises(IncompatibleVersion, match=r"0\.2"):
-                    await client.put("key", "value")
-                with pytest.raises(IncompatibleVersion, match=r"0\.2"):
-                    await client.get("key")
-
-    on_site(test)()
-
-
-@on_site
-async def test_a_move_waits_for_the_upgrade_of_a_replica_without_scopes(site: PbftSite) -> None:
-    site.store_id = await site.create_store(PRODUCTION)
-    site.stop()
-    site.copy_volumes()
-    site.mount(["n4"], Volume.COPY)
-    await asyncio.sleep(0.5)
-    misreports(site, "n4", scope="")
-    site.mount(site.names[:3], Volume.COPY)
-    await asyncio.sleep(2)
-    assert site.label("n1").stage is Stage.COPY
-    warnings = (await cluster_status(target_of(site))).warnings
-    assert any(re.search(r"0\.1 on n4", warning) for warning in warnings)
-    site.mount(["n4"], Volume.COPY)
-    await put(site, "moved")

@@ -142,7 +142,7 @@ async def test_a_process_finds_its_ancestor_behind_many_readers(world, tmp_path)
 
 @simulate(seeds=1)
 async def test_a_process_keeps_its_place_if_the_ancestor_does_not_respond(world, tmp_path):
-    """Version 0.2.0 ignores the request, and would revoke the lease whoever else relied on it."""
+    """A paused holder misses the request, and would revoke the lease whoever else relied on it."""
     async with family(world, tmp_path) as (start, patch):
         patch.setattr(lock_queue, "offer_if_wanted", lambda *_: None)
         await start(PARENT)

@@ -18,7 +18,7 @@ DAY_S = 86_400
 def test_a_token_warns_in_its_last_third_and_for_at_most_thirty_days(
     lifetime_s: int | None, notice_s: int
 ) -> None:
-    """A token of 0.2.0 has no lifetime. That release must find the expiry in a new token, too."""
+    """A token that 0.2.0 has issued has no lifetime. The expiry is the last part of each token."""
     token = with_expiry(with_lifetime(new_token(), lifetime_s), EXPIRES)
     assert warning_for(token, EXPIRES - notice_s - 1) == ""
     assert warning_for(token, EXPIRES - notice_s + 1) == "expires at 2027-01-15 08:00 UTC"

@@ -1,6 +1,6 @@
 """A program that writes, watches and holds locks: `python program.py NAME WRITERS`, with $QUORATE.
 
-Any version must be able to run this, so it uses only the public API of 0.1.0. Under the next
+The previous version must be able to run this, so it uses only that public API. Under the next
 release, each round also tries the new command and the new read. After each round, it prints the
 revision, and how often the new command has been accepted and rejected. On SIGTERM, it checks that
 nothing was lost.

@@ -9,7 +9,7 @@ they rely. So **a process uses the key of an ancestor only after that reader has
 
 Safety rests on that file alone. A wrong guess about an ancestor, as between containers with the
 same host name, at worst lets a reader overtake a writer. A holder that does not respond, because it
-is paused or runs version 0.2.0, leaves the process in the queue.
+is paused, leaves the process in the queue.
 """
 
 import asyncio

@@ -33,7 +33,7 @@ async def running_fleet(world: World) -> Fleet:
 @pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_lock_of_the_job_is_free_only_when_its_shards_have_stopped(world: World) -> None:
-    """A singleton of Quorate 0.1.0 knows nothing but this lock, and neither does a script."""
+    """A singleton of another deployment knows nothing but this lock, and neither does a script."""
     fleet = await running_fleet(world)
     assert not await fleet.operator.lock(JOB).acquire(timeout=5)
     assert (len(fleet.calls), (await fleet.status()).holder) == (2, None)

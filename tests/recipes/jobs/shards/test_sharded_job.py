@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-import msgspec
 import pytest
 
 from quorate import (
@@ -16,7 +15,6 @@ from quorate import (
     HealthReason,
     InvalidType,
     InvalidValue,
-    JobKind,
     LocalCluster,
     LockLost,
     RunOutcome,
@@ -27,7 +25,6 @@ from quorate.cli.service.jobs import _job_row
 from quorate.client.async_client import core_of
 from quorate.recipes.jobs.operations.summary import summarize
 from quorate.recipes.jobs.shards.sharded_job import ShardedJob
-from quorate.recipes.jobs.storage.state import Definition
 from quorate.recipes.locks.fencing.tokens import layout_in
 from quorate.store.api import messages
 from support.recipes.jobs.shards import JOB, Fleet
@@ -348,12 +345,6 @@ def test_a_sharded_job_that_cannot_work_is_rejected_when_it_is_defined(
 ) -> None:
     with pytest.raises(error):
         AsyncClient("127.0.0.1:1").sharded(name, shards=shards)(function)
-
-
-def test_a_worker_that_ignores_the_field_shards_does_not_take_the_job_for_its_singleton() -> None:
-    """That is what a worker of Quorate 0.1.0 does, during a deployment that introduces shards."""
-    as_read = msgspec.structs.replace(Definition.sharded(4), shards=0)
-    assert as_read != Definition(JobKind.SINGLETON)
 
 
 @pytest.mark.slow

@@ -79,7 +79,6 @@ def replica_at(directory: Path, own: StoreLabel, *peers: StoreLabel) -> LoneRepl
         (COPY, (COPY, FORK, BLANK), FORK),
         (COPY, (COPY, COPY, OTHER), FORK),
         (COPY, (COPY, COPY, RENAMED), COPY),  # n4 has the volume of a rehearsal
-        (COPY, (COPY, COPY, replace(COPY, scope="")), COPY),  # n4 has Quorate 0.1
         (FORK, (RENAMED, RENAMED), RENAMED),
         (FORK, (RENAMED, FORK, FORK), FORK),  # n2 may have invented the id
         (FORK, (RENAMED, replace(RENAMED, history=replace(MOVED, store_id=5))), FORK),
@@ -154,7 +153,6 @@ def test_a_blank_replica_follows_the_first_only_during_a_restore(
         (LEARNER, MEMBER, {Fetch, Commit}),
         (MEMBER, LEARNER, {Fetch}),
         (MEMBER, COPY, {Fetch}),
-        (RENAMED, replace(RENAMED, scope=""), set()),  # Quorate 0.1 on moved data
         (MEMBER, OTHER, set()),
         (MEMBER, FORK, set()),
         (MEMBER, RENAMED, set()),

@@ -51,16 +51,6 @@ def test_a_client_signs_under_the_scope_that_a_quorum_names() -> None:
         connect(choice, peer, 7, scope=scope)
     assert not choice.store_id
     assert choice.scope("client") not in ("", "store 7")
-    assert "0.1" in choice.problem()
     assert connect(choice, "n4", 7, scope="store 7")
     assert (choice.store_id, choice.scope("client")) == (7, "store 7")
     assert not connect(choice, "n3", 7)
-
-
-def test_a_link_ends_when_a_moved_cluster_has_been_upgraded() -> None:
-    """The id stays the same, but the replicas now name a scope."""
-    choice = StoreChoice(mock.Mock(linked=set()), GROUP, on_change := mock.Mock())
-    for scope in "", "store 7":
-        for peer in "n1", "n2", "n3":
-            connect(choice, peer, 7, scope=scope)
-    assert on_change.call_count == 1

@@ -77,14 +77,6 @@ def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
     return digest(operations if stamp is None else (stamp, operations))
 
 
-def without_seals_of(node: NodeId, batch: Batch) -> Batch:
-    """Return a batch in which the requests of one node have neither signatures nor MACs."""
-    return tuple(
-        Authenticated(node, sealed.content, ()) if sealed.author == node else sealed
-        for sealed in batch
-    )
-
-
 def batch_of(waiting: list[Sealed]) -> Batch:
     """Form a batch from as many of the first waiting requests as fit into a message."""
     batch = []

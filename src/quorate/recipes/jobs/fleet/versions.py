@@ -7,7 +7,7 @@ So an old worker that restarts beside other old workers does not undo the deploy
 last new worker leaves, as in a rollback, the old workers resume.
 
 A version has the generation 0 while it waits for its name (`name_clash`), or has stood down
-(`fallback`). Workers of earlier releases of Quorate understand that, too.
+(`fallback`).
 """
 
 import asyncio

@@ -1,8 +1,8 @@
 """Keeps the shards of a job apart from each exclusive holder of the lock with the job's name.
 
-That holder may be a singleton or a scheduled job of another deployment, a worker of Quorate 0.1.0,
-or a script. None of them knows the locks of the shards. So a worker starts shards only while it
-holds the job's lock in shared mode, and releases that lock after its last shard has stopped.
+That holder may be a singleton or a scheduled job of another deployment, or a script. None of them
+knows the locks of the shards. So a worker starts shards only while it holds the job's lock in
+shared mode, and releases that lock after its last shard has stopped.
 """
 
 import asyncio

@@ -76,9 +76,8 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
         """Return the definition of a sharded job. Raises InvalidValue."""
         if not 1 <= shards <= SHARDS_MAX:
             raise InvalidValue(f"shards must be in 1..{SHARDS_MAX}, got {shards}")
-        # Quorate 0.1.0 cannot decode a new kind, and ignores `shards`. Its workers would take this
-        # for the definition of their own singleton, and start that beside the shards. So another
-        # field, which a singleton does not use, differs too.
+        # This is the stored form. With another kind or `catch_up`, the stored definition of an
+        # unchanged job would differ from its worker's, as after a deployment.
         return cls(JobKind.SINGLETON, catch_up=0, shards=shards)
 
     @property

@@ -48,5 +48,5 @@ def scopes_in_move(
     return {
         peer: label.scope
         for peer, label in linked.items()
-        if label.stage in stages and label.shares_log_with(own) and not label.is_outdated
+        if label.stage in stages and label.shares_log_with(own)
     }
