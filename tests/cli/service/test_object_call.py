@@ -107,3 +107,22 @@ def test_a_mistyped_name_creates_no_object(quorate: Quorate) -> None:
     code, _, error = call(quorate, "Farm.clear", name="fram")
     assert (code, "fram" in error) == (BAD_ARGUMENTS, True)
     assert "fram" not in quorate("objects")[1]
+
+
+@pytest.mark.usefixtures("farm")
+def test_the_first_call_of_an_object_that_is_only_read_needs_create(quorate: Quorate) -> None:
+    """A worker reads the defaults of its flags. The error names the option, and with that option
+    the worker sees the change. A second call keeps the first one's change."""
+    with Client(timeout=HANG_S) as client, client.replicated("new", Farm) as worker:
+        assert worker.read(Farm.all_quotas) == {}
+        code, _, error = call(quorate, "Farm.set_quota", '"ada"', "{}", name="new")
+        assert (code, "--create" in error) == (BAD_ARGUMENTS, True)
+        for user in ('"ada"', '"bo"'):
+            assert call(quorate, "Farm.set_quota", user, "{}", "--create", name="new")[0] == 0
+        assert worker.read(Farm.all_quotas) == {"ada": Quota(), "bo": Quota()}
+
+
+@pytest.mark.usefixtures("farm")
+def test_a_command_that_raises_creates_no_object(quorate: Quorate) -> None:
+    assert call(quorate, "Farm.add_cpus", '"eve"', "count=1", "--create", name="new")[0] == 1
+    assert "new" not in quorate("objects")[1]

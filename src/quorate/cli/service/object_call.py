@@ -10,13 +10,12 @@ import msgspec
 from quorate._util import terminal
 from quorate._util.decoding import decode_json
 from quorate._util.escaping import escaped
-from quorate._util.parameters import Argument, Json
+from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
 from quorate.cli.service.object_check import import_class
 from quorate.cli.service.options import Store
 from quorate.errors import BadMessage, QuorateError, UsageError
-from quorate.recipes.objects.maintenance.control import not_found
 from quorate.recipes.objects.schema.definition import CommandDefinition, ObjectDefinition
 from quorate.recipes.state_machines.log import MachineKeys
 from quorate.store.api.errors import ObjectNotFound
@@ -33,10 +32,18 @@ def call_command(
         list[str] | None,
         Argument(metavar="JSON…", help="The command's arguments, each as JSON or as NAME=JSON."),
     ] = None,
+    create: Annotated[
+        bool,
+        Option(
+            "--create",
+            help="If the object does not exist, begin with the defaults of its class. An object "
+            "that programs have only read, such as their feature flags, does not exist yet.",
+        ),
+    ] = False,
     store: Store = Store(),
     json: Json = False,
 ) -> int:
-    """Run one command of an existing object, and print its result as JSON.
+    """Run one command of an object, and print its result as JSON.
 
     This imports your module, and calls the command as your program does. The call is atomic, and
     no concurrent call is lost. Like any call, it first runs the migrations that are due, so use the
@@ -52,11 +59,16 @@ def call_command(
         cls: type[Any] = definition.cls
         args, kwargs = command.parse_arguments(*_split(arguments or []))
         with connect(store) as client:
-            opened = client.replicated(name, cls, create=False)
+            # Without --create, a mistyped name must fail. Otherwise, the command would report
+            # success, and switch a flag in a new object that no program reads.
+            opened = client.replicated(name, cls, create=create)
             try:
                 result = opened.call(command.method, *args, **kwargs)
             except ObjectNotFound:
-                raise not_found(MachineKeys(name)) from None
+                raise UsageError(
+                    f"{MachineKeys(name)} does not exist; `quorate objects` lists those that do. "
+                    "If the name is right, and no call has changed the object yet, pass --create"
+                ) from None
             except QuorateError:
                 raise
             except (Exception, SystemExit) as error:
