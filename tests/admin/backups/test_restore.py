@@ -27,6 +27,7 @@ from quorate.admin.setup.cluster_init import init_cluster, init_embedded
 from quorate.admin.store_admin import admin_of
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
+from quorate.cli.service.backup import ONLY_THE_STORE
 from quorate.runtime import run
 from quorate.server import data_directory
 from quorate.server.generation_check import generation_in
@@ -190,6 +191,18 @@ def test_the_command_waits_until_no_program_relies_on_an_old_lock(
     stopped.side_effect = lambda seconds: seen.append((seconds, contents(directory) == before))
     assert quorate(["restore", file, str(directory), *options]) == 0
     assert seen == [(wait_s, True)]
+
+
+@pytest.mark.usefixtures("stopped")
+def test_the_command_says_that_the_programs_databases_are_not_restored(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """The same cluster and a new store print their results in different places."""
+    init_cluster(tmp_path / "cluster", ["a", "b", "c"], name="orders")
+    file = save(tmp_path / "backup", "orders")
+    for destination in (["cluster"], ["new", "a", "b", "c"]):
+        assert quorate(["restore", file, str(tmp_path / destination[0]), *destination[1:]]) == 0
+        assert ONLY_THE_STORE in capsys.readouterr().out
 
 
 def test_only_the_generation_and_the_members_change(stopped: mock.Mock, tmp_path: Path) -> None:

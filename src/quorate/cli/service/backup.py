@@ -52,6 +52,10 @@ from quorate.store.transports.postgres.target import PostgresDatabase
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
 DATED_PATTERN = "quorate-????????T??????Z.backup"
+ONLY_THE_STORE = """\
+Only the store is restored. If your programs keep related data in a database,
+first restore that to the same moment, or correct the store from it.
+Otherwise, they can repeat work, such as selling a paid seat again."""
 BackupFile = Annotated[Path, Argument(metavar="FILE", help="The backup file.")]
 
 
@@ -243,7 +247,9 @@ def restore_command(
     store first, or make the backup with --retire, because the new store does not know which locks
     the old store grants.
 
-    Locks and group memberships are not restored.
+    Locks and group memberships are not restored. Neither are your own tables, even if they are in
+    the store's database. If they refer to data in the store, restore them to the same moment before
+    your programs use the restored store.
     """
     protocol = protocol_named(protocol)
     if directory is not None and not embedded:
@@ -325,6 +331,8 @@ def _restore_same_cluster(
     print_replicas(directory)
     print("Programs keep their connection strings.")
     print("Make sure that no old replica still runs where this machine cannot reach it.")
+    if not info.retired:
+        print(ONLY_THE_STORE)
 
 
 def _restore_new_cluster(
@@ -367,6 +375,7 @@ def _print_restored(name: object, info: BackupInfo) -> None:
     _print(f"{name} has", info)
     if not info.retired:
         print("The original was not retired: if both are used, a lock can have two holders.")
+        print(ONLY_THE_STORE)
 
 
 def raise_tokens_command(
