@@ -1,7 +1,6 @@
 """A folder instead of a cluster: programs on one machine need no server."""
 
 import asyncio
-import ctypes
 import multiprocessing
 import os
 import shutil
@@ -24,7 +23,7 @@ from quorate.errors import UsageError
 from quorate.server import folder_daemon as serving
 from quorate.server.folder_daemon import folder_config
 from quorate.store.api import folder_layout
-from quorate.store.api.folder_layout import LOCK_FILE, SOCKET
+from quorate.store.api.folder_layout import SOCKET
 from quorate.store.transports.native import folder_launcher
 from support.prerequisites import require_linux
 from support.servers.process import ProcessFault, is_alive
@@ -237,31 +236,6 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
         with pytest.raises(OSError, match=r"^it cannot be killed$"):
             told.result()
         silent.close()
-
-
-@pytest.mark.slow
-def test_a_server_that_sorts_millions_of_keys_is_not_taken_for_a_hung_one(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """None of its threads runs meanwhile. If it were killed, its successor would have to sort
-    again, and get no further."""
-    folder.mkdir()
-    monkeypatch.chdir(folder)
-    sort_s = 0.9
-    assert 2 * sort_s <= serving.HANG_TIMEOUT_S
-    monkeypatch.setattr(serving, "HANG_TIMEOUT_S", HANG_S)  # a busy machine prolongs the sort
-    lock = os.open(LOCK_FILE, os.O_RDWR | os.O_CREAT)
-    ended, held = os.pipe()
-    server = os.fork()
-    if not server:
-        serving.acquire_folder(Path(), lock)
-        serving.start_health_thread(Path())
-        ctypes.PyDLL(None).usleep(int(sort_s * 1e6))  # holds the interpreter's lock, as a sort does
-        os._exit(0)
-    os.close(held)
-    assert serving.supervise(server, Path(), lock, ended) == 0
-    os.close(ended)
-    os.close(lock)
 
 
 @pytest.mark.slow

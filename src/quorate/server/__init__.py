@@ -3,7 +3,8 @@
 Read `replica` first, and then `handler`.
 
 - `main` runs a replica of a cluster, and `folder_daemon` runs the one that serves a folder. Both
-  use `replica`, which assembles the parts. `folder_marker` keeps other kernels out of a folder.
+  use `replica`, which assembles the parts. `folder_marker` keeps other kernels out of a folder,
+  and `folder_health` tells whether its server hangs.
 - `embedded_replica` runs a replica for its `attached_programs`, as a child of `folder_daemon`.
   `permanent_replica` runs the same replica for `quorate serve`.
 - `native` and the package `etcd` are the adapters for the two wire protocols. `relay` forwards the

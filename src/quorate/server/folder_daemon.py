@@ -7,9 +7,8 @@ acquires the lock on FOLDER/lock serves the folder. The others exit as soon as i
 A server that hangs keeps its lock, so another process kills it. The lock is never broken or
 bypassed: a server that was merely suspended could resume and append to the log while its successor
 does the same, and overwrite acknowledged writes. The kernel releases the lock only when its holder
-has exited. So that a busy server is not mistaken for a hung one, a separate thread responds to
-health checks on the socket `alive`. The lock works only within one kernel, and `folder_marker`
-keeps other kernels out.
+has exited. `folder_health` tells a hung server from a slow one. The lock works only within one
+kernel, and `folder_marker` keeps other kernels out.
 
 A client that finds a server of an older release starts a process with the argument `replace`. That
 process asks the server to stop, and takes over. Clients reconnect as after a crash, and keep their
@@ -26,7 +25,6 @@ import contextlib
 import os
 import select
 import sys
-import threading
 import time
 from pathlib import Path
 lazy import asyncio  # most of these processes find the folder served, and exit
@@ -38,11 +36,11 @@ lazy from msgspec.structs import replace
 from quorate._platform import file_locks, local_sockets, processes
 from quorate._platform.files import protect_entries
 from quorate._util.files import open_file
+from quorate.server.folder_health import HANG_TIMEOUT_S, start_health_thread, wait_for_response
 from quorate.server.folder_marker import ServedElsewhere, marked, remove_abandoned_markers
 from quorate.store.api.folder_layout import (
     DATA_PREFIX,
     EMBEDDED,
-    HEALTH_SOCKET,
     LOCK_FILE,
     LOG_FILE,
     REPLACE,
@@ -65,11 +63,8 @@ lazy from quorate.store.config.files import CLUSTER_FILE, Config, Replica
 lazy from quorate.store.config.location import resolve
 
 STDOUT, STDERR = 1, 2
-HANG_TIMEOUT_S = 2.0
-"""How long a server may miss health checks before it is killed. The health thread cannot run while
-the server sorts the keys that it has loaded, which takes 0.8 s for 5 million keys."""
 KILL_TIMEOUT_S = 5.0
-"""How long a server may miss health checks before the attempt to kill it counts as failed."""
+"""How long a hung server may keep the lock before the attempt to replace it counts as failed."""
 IDLE_TIMEOUT_S = 10.0
 """How long a server keeps running after the last client has disconnected."""
 HEALTH_INTERVAL_S = 0.25
@@ -78,8 +73,8 @@ UPTIME_MIN_S = 1.0
 """A server that is killed sooner after its start is replaced only when a client needs it."""
 POLL_INTERVAL_S = 0.02
 POLLS_MAX = 250
-"""How many times a process polls the lock's holder. It counts polls instead of reading a clock,
-because the polling process may itself have been suspended."""
+"""How many times a process checks whether the lock's holder accepts clients. It counts polls
+instead of reading a clock, because the polling process may itself have been suspended."""
 
 
 def acquire_folder(folder: Path, lock: int) -> bool:
@@ -91,31 +86,30 @@ def acquire_folder(folder: Path, lock: int) -> bool:
     Raises:
         TimeoutError: If the holder hangs and cannot be killed.
     """
-    silent_s = 0.0
-    holder = 0
     for _ in range(POLLS_MAX):
         if file_locks.try_lock_for_process(lock):
             return True
-        former = holder
         holder = file_locks.holder(lock)
-        if holder != former:
-            silent_s = 0.0
-        try:
-            local_sockets.ping(folder / HEALTH_SOCKET, HANG_TIMEOUT_S)
-            silent_s = 0.0
-        except TimeoutError:
-            silent_s += HANG_TIMEOUT_S
-        except OSError:  # a new process does not listen yet
-            silent_s += POLL_INTERVAL_S
-        if silent_s >= KILL_TIMEOUT_S:
-            who = f"process {holder}" if holder > 0 else "in another container or on another host"
-            raise TimeoutError(f"the folder server ({who}) is not responding and cannot be killed")
-        if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == file_locks.holder(lock):
-            processes.kill(holder)
-        if not silent_s and _accepts_clients(folder):
-            return False
+        for hung_s in wait_for_response(folder, holder):
+            if file_locks.try_lock_for_process(lock):
+                return True
+            if holder != file_locks.holder(lock):
+                break
+            if hung_s >= KILL_TIMEOUT_S - HANG_TIMEOUT_S:
+                raise _cannot_kill(holder)
+            if hung_s >= 0 and holder > 0:
+                with contextlib.suppress(ProcessLookupError):  # its supervisor was faster
+                    processes.kill(holder)
+        else:
+            if _accepts_clients(folder):
+                return False
         time.sleep(POLL_INTERVAL_S)
     return False
+
+
+def _cannot_kill(holder: int) -> TimeoutError:
+    who = f"process {holder}" if holder > 0 else "in another container or on another host"
+    return TimeoutError(f"the folder server ({who}) is not responding and cannot be killed")
 
 
 def _accepts_clients(folder: Path) -> bool:
@@ -136,18 +130,6 @@ async def ask_to_make_way(folder: Path) -> None:
             with contextlib.closing(await local_sockets.connect(protocol, folder / SOCKET)) as link:
                 link.write(framing.encode(messages.Hello(release=RELEASE)))
                 await reader.read()
-
-
-def start_health_thread(folder: Path) -> None:
-    """Start a thread that responds to health checks from other processes."""
-    listener = local_sockets.listen_for_pings(folder / HEALTH_SOCKET)
-
-    def respond() -> None:
-        while True:
-            with contextlib.suppress(ConnectionError):  # the peer has not waited
-                listener.accept()[0].close()
-
-    threading.Thread(target=respond, daemon=True).start()
 
 
 def folder_config(folder: Path) -> Config:
@@ -320,13 +302,11 @@ def main(path: Path, *, replaces: bool = False, is_embedded: bool = False) -> No
 def supervise(server: int, folder: Path, lock: int, ended: int) -> int:
     """Wait until the child ends, kill it if it hangs, and return its status."""
     while not select.select([ended], [], [], HEALTH_INTERVAL_S)[0]:
-        try:
-            local_sockets.ping(folder / HEALTH_SOCKET, HANG_TIMEOUT_S)
-        except TimeoutError:
-            if file_locks.holder(lock) == server:  # else the child kills the process that hangs
+        for hung_s in wait_for_response(folder, server):
+            if file_locks.holder(lock) != server:  # it has ended, or waits for the lock itself
+                break
+            if hung_s >= 0:
                 processes.kill(server)
-        except OSError:  # it has only just started
-            pass
     return os.waitpid(server, 0)[1]
 
 

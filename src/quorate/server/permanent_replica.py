@@ -8,6 +8,7 @@ from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
 from quorate.server import folder_daemon
 from quorate.server.embedded_replica import EmbeddedReplica
+from quorate.server.folder_health import start_health_thread
 from quorate.server.folder_marker import marked, remove_abandoned_markers
 from quorate.store.api.attachment import Attach, encode_line
 from quorate.store.api.folder_layout import SOCKET, lock_directory
@@ -43,7 +44,7 @@ def run_permanent(connection: ConnectionString, log_format: LogFormat | None) ->
                         "that process first"
                     )
             marker.enter_context(marked(folder, lock))
-            folder_daemon.start_health_thread(folder)
+            start_health_thread(folder)
             replica = EmbeddedReplica(connection, node, folder, is_permanent=True)
         replica.run(log_format=log_format)
 
