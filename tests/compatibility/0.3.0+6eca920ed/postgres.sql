@@ -1,0 +1,657 @@
+SET check_function_bodies = false;
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE SCHEMA quorate;
+CREATE FUNCTION quorate.quorate_append(_store text, _format integer, _epoch bigint, _entry bytea, _new_epoch bigint, _only_after bigint, _deadline_ms bigint, _now_max_ms bigint, _channels text[]) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    tail record;
+    clock bigint;
+    channel text;
+    ignored text; -- unlike PERFORM, an assignment does not start the executor
+BEGIN
+    -- When a lease expires, all processes try to append after the same slot. Those that come too
+    -- late must not queue for the lock, where they would delay other renewals.
+    IF _only_after IS NOT NULL THEN
+        PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _only_after + 1;
+        IF FOUND THEN
+            RETURN 0;
+        END IF;
+    END IF;
+    ignored := "quorate".quorate_lock(_store, 'append');
+    SELECT head.xmin, format, epoch, txid, instance, timeline,
+        coalesce(last.slot, head.slot) AS slot, coalesce(last.chain, head.chain) AS chain,
+        coalesce(last.log_bytes, head.log_bytes) AS log_bytes,
+        coalesce(last.now_ms, head.now_ms) AS now_ms,
+        coalesce(last.clock_ms, head.clock_ms) AS clock_ms
+    INTO tail FROM "quorate".quorate_head head LEFT JOIN LATERAL (
+        SELECT * FROM "quorate".quorate_log
+        WHERE store = _store AND slot > head.slot ORDER BY slot DESC LIMIT 1
+    ) last ON true WHERE head.store = _store;
+    clock := "quorate".quorate_clock();
+    IF NOT FOUND OR tail.format > _format OR tail.epoch <> _epoch OR tail.slot <> _only_after
+        OR clock > _deadline_ms
+    THEN
+        RETURN 0;
+    END IF;
+    IF _new_epoch IS NULL
+        AND NOT "quorate".quorate_is_intact(tail.xmin, tail.txid, tail.instance, tail.timeline)
+    THEN
+        RETURN 0;
+    END IF;
+    tail.slot := tail.slot + 1;
+    tail.log_bytes := tail.log_bytes + length(_entry);
+    tail.now_ms := greatest(tail.now_ms, least(tail.now_ms + clock - tail.clock_ms, _now_max_ms));
+    tail.chain := ('x' || left(encode(
+        sha256(int8send(tail.chain) || int8send(tail.now_ms) || _entry), 'hex'
+    ), 16))::bit(64)::bigint;
+    INSERT INTO "quorate".quorate_log
+    VALUES (_store, tail.slot, tail.chain, tail.log_bytes, tail.now_ms, clock, _entry);
+    IF _new_epoch IS NULL THEN
+        ignored := set_config('synchronous_commit', 'off', true);
+    ELSE
+        ignored := "quorate".quorate_begin();
+        UPDATE "quorate".quorate_head
+        SET slot = tail.slot, chain = tail.chain, log_bytes = tail.log_bytes, now_ms = tail.now_ms,
+            clock_ms = clock, txid = txid_current(), instance = "quorate".quorate_instance(),
+            timeline = "quorate".quorate_timeline(), epoch = _new_epoch, previous_epoch = epoch,
+            epoch_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
+        WHERE store = _store;
+    END IF;
+    FOREACH channel IN ARRAY _channels LOOP
+        ignored := pg_notify(channel, tail.slot::text);
+    END LOOP;
+    -- To notify, the commit takes a lock that all databases of the server share.
+    ignored := set_config('lock_timeout', '100', true);
+    RETURN tail.slot;
+END $$;
+CREATE FUNCTION quorate.quorate_await_confirmation(_store text, _slot bigint, _chain bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    next_slot bigint;
+BEGIN
+    -- Since the client has read that slot, a pooler may have moved it to a server with another log.
+    PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _slot AND chain = _chain;
+    IF NOT FOUND THEN
+        RAISE 'the log has changed since it was read';
+    END IF;
+    FOR attempt IN 1..3 LOOP
+        FOR poll IN 1..25 LOOP
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM pg_sleep(poll / 1000.0);
+        END LOOP;
+        SELECT slot + 1 INTO next_slot FROM "quorate".quorate_head WHERE store = _store;
+        IF "quorate".quorate_await_flush(_store, next_slot) THEN
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM "quorate".quorate_begin();
+            UPDATE "quorate".quorate_head head SET txid = txid_current() WHERE store = _store
+                AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline);
+            EXIT WHEN NOT FOUND;
+            RETURN false;
+        END IF;
+    END LOOP;
+    RAISE lock_not_available USING MESSAGE = 'timed out waiting for the synchronous standby';
+END $$;
+CREATE FUNCTION quorate.quorate_await_flush(_store text, _slot bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    timeout text := current_setting('lock_timeout');
+    timeout_ms bigint := date_part('epoch', timeout::interval) * 1000;
+    flushed bigint;
+    seen bigint;
+    moved_ms bigint;
+    polls integer := 0;
+    ignored text;
+BEGIN
+    BEGIN
+        ignored := set_config('lock_timeout', (timeout_ms / 20)::text, true);
+        ignored := "quorate".quorate_lock(_store, 'flush');
+        ignored := set_config('lock_timeout', timeout, true);
+        RETURN true;
+    EXCEPTION WHEN lock_not_available THEN
+    END;
+    LOOP
+        SELECT slot INTO flushed FROM "quorate".quorate_head WHERE store = _store;
+        IF NOT FOUND OR flushed >= _slot THEN
+            RETURN false;
+        ELSIF pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+            RAISE INFO 'flushing';
+            RETURN true;
+        ELSIF flushed IS DISTINCT FROM seen THEN
+            seen := flushed;
+            moved_ms := "quorate".quorate_clock();
+        ELSIF abs("quorate".quorate_clock() - moved_ms) > 4.5 * timeout_ms THEN
+            RAISE lock_not_available USING MESSAGE = 'timed out waiting for another commit';
+        END IF;
+        polls := polls + 1;
+        IF polls % 25 = 0 THEN
+            RAISE INFO 'waiting for another commit';
+        END IF;
+        ignored := pg_sleep(0.02);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_begin() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    ignored text;
+BEGIN
+    IF current_setting('synchronous_commit') NOT IN ('on', 'remote_apply') THEN
+        ignored := set_config('synchronous_commit', 'on', true);
+    END IF;
+    -- Only a warning tells the client that the wait for a standby was cancelled.
+    IF current_setting('client_min_messages') = 'error' THEN
+        ignored := set_config('client_min_messages', 'warning', true);
+    END IF;
+END $$;
+CREATE FUNCTION quorate.quorate_clock() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT (date_part('epoch', clock_timestamp()) * 1000)::bigint
+$$;
+CREATE FUNCTION quorate.quorate_confirm(_store text, _slot bigint, _chain bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    ignored text := set_config('synchronous_commit', 'off', true);
+BEGIN
+    UPDATE "quorate".quorate_log SET is_confirmed = true
+    WHERE store = _store AND slot = _slot AND chain = _chain;
+END $$;
+CREATE FUNCTION quorate.quorate_create(_store text, _format integer, _grace_ms bigint, _epoch bigint, _now_ms bigint, _writer bigint, _parts integer) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    -- The lock keeps a late append to an earlier store of this name out of the new log.
+    PERFORM "quorate".quorate_begin(), "quorate".quorate_lock(_store, 'append');
+    INSERT INTO "quorate".quorate_head (
+        store, format, grace_ms, chain, now_ms, clock_ms, txid, instance, timeline, epoch,
+        snapshot_writer, snapshot_parts
+    ) SELECT
+        _store, _format, _grace_ms, _epoch, _now_ms, "quorate".quorate_clock(), txid_current(),
+        "quorate".quorate_instance(), "quorate".quorate_timeline(), _epoch, _writer, _parts
+    WHERE _parts = (
+        SELECT count(*) FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, 0, _writer)
+    ) ON CONFLICT (store) DO NOTHING;
+    IF NOT FOUND THEN
+        DELETE FROM "quorate".quorate_snapshot WHERE (store, slot, writer) = (_store, 0, _writer);
+        RETURN false;
+    END IF;
+    -- The rest of an earlier store whose head row was deleted.
+    DELETE FROM "quorate".quorate_log WHERE store = _store;
+    DELETE FROM "quorate".quorate_snapshot WHERE store = _store AND writer <> _writer;
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_flush(_store text, _delay_ms integer) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    awaited bigint;
+    flushed_chain bigint;
+    ignored text;
+BEGIN
+    SELECT slot INTO awaited FROM "quorate".quorate_log
+    WHERE store = _store AND slot > (SELECT slot FROM "quorate".quorate_head WHERE store = _store)
+    ORDER BY slot DESC LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF NOT pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+        IF NOT "quorate".quorate_await_flush(_store, awaited) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF _delay_ms > 0 THEN
+        PERFORM pg_sleep(_delay_ms / 1000.0) FROM "quorate".quorate_head
+        WHERE store = _store AND slot < awaited;
+    END IF;
+    ignored := "quorate".quorate_begin();
+    -- A moved log is left to the epoch change. This update would make it look intact, and
+    -- nobody would wait for the holders whose locks the failover has lost.
+    UPDATE "quorate".quorate_head head
+    SET (slot, chain, log_bytes, now_ms, clock_ms) = (
+            SELECT slot, chain, log_bytes, now_ms, clock_ms FROM "quorate".quorate_log
+            WHERE store = _store ORDER BY slot DESC LIMIT 1
+        ), txid = txid_current(), instance = "quorate".quorate_instance()
+    WHERE store = _store AND slot < awaited
+        AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline)
+    RETURNING chain INTO flushed_chain;
+    RETURN flushed_chain;
+END $$;
+CREATE FUNCTION quorate.quorate_instance() RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint::text || '/'
+        || rtrim(pg_relation_filepath('pg_catalog.pg_am'), '0123456789')
+$$;
+CREATE FUNCTION quorate.quorate_is_intact(_xmin xid, _txid bigint, _instance text, _timeline text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF _xmin::text::bigint <> _txid % 4294967296 THEN
+        RETURN false;
+    ELSIF _instance = "quorate".quorate_instance() THEN
+        RETURN true;
+    END IF;
+    RETURN coalesce(_timeline = "quorate".quorate_timeline(), false);
+END $$;
+CREATE FUNCTION quorate.quorate_listen(_added text[], _removed text[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    channel text;
+BEGIN
+    FOREACH channel IN ARRAY _removed LOOP
+        EXECUTE format('UNLISTEN %I', channel);
+    END LOOP;
+    FOREACH channel IN ARRAY _added LOOP
+        EXECUTE format('LISTEN %I', channel);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_lock(_store text, _purpose text) RETURNS void
+    LANGUAGE sql
+    AS $$
+    SELECT pg_advisory_xact_lock(hashtext('"quorate".' || _purpose), hashtext(_store))
+$$;
+CREATE FUNCTION quorate.quorate_publish(_store text, _slot bigint, _chain bigint, _writer bigint, _parts integer, _kept_ms bigint, _kept_bytes bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    head record;
+    covered_bytes bigint;
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true);
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    SELECT log_bytes INTO covered_bytes FROM "quorate".quorate_log
+    WHERE (store, slot, chain) = (_store, _slot, _chain);
+    IF covered_bytes IS NULL OR _slot <= head.snapshot_slot
+        OR NOT "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)
+        OR _parts <> (
+            SELECT count(*) FROM "quorate".quorate_snapshot
+            WHERE (store, slot, writer) = (_store, _slot, _writer)
+        )
+    THEN
+        DELETE FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, _slot, _writer);
+        RETURN false;
+    END IF;
+    UPDATE "quorate".quorate_head
+    SET snapshot_slot = _slot, snapshot_writer = _writer, snapshot_parts = _parts,
+        snapshot_log_bytes = covered_bytes, txid = txid_current()
+    WHERE store = _store;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot <= head.snapshot_slot
+        AND (now_ms <= head.now_ms - _kept_ms OR log_bytes <= head.log_bytes - _kept_bytes);
+    DELETE FROM "quorate".quorate_snapshot
+    WHERE store = _store AND slot <= _slot AND writer NOT IN (_writer, head.snapshot_writer);
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_read(_store text, _after bigint, _bytes_max bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    head record;
+    entries bytea;
+    confirmed boolean := true;
+BEGIN
+    IF pg_is_in_recovery() THEN
+        RAISE read_only_sql_transaction USING MESSAGE = 'the server is a standby';
+    END IF;
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF head.slot > _after THEN
+        SELECT string_agg(
+            int8send(chain) || int8send(now_ms) || int4send(length(entry)) || entry,
+            '' ORDER BY slot
+        ) INTO entries FROM "quorate".quorate_log
+        WHERE store = _store AND slot BETWEEN _after + 1 AND least(_after + 500, head.slot)
+            AND log_bytes < coalesce(_bytes_max, 1048576) + (
+                SELECT log_bytes FROM "quorate".quorate_log
+                WHERE store = _store AND slot = _after + 1
+            );
+    END IF;
+    IF length(entries) > _bytes_max THEN
+        RETURN '';
+    END IF;
+    IF head.slot > 0 AND current_setting('synchronous_standby_names') <> '' THEN
+        SELECT is_confirmed INTO confirmed FROM "quorate".quorate_log
+        WHERE store = _store AND slot = head.slot;
+    END IF;
+    RETURN convert_to('[' || concat_ws(',',
+        head.format, head.grace_ms, head.slot, head.chain, head.log_bytes, head.now_ms,
+        head.clock_ms, "quorate".quorate_clock(),
+        "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)::text,
+        head.epoch, head.previous_epoch, head.epoch_slot, head.grace_until_ms,
+        head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes,
+        confirmed::text
+    ) || ']', 'SQL_ASCII') || coalesce(entries, '');
+END $$;
+CREATE FUNCTION quorate.quorate_timeline() RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT system_identifier FROM pg_control_system()) || '/'
+        || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/'
+        || (SELECT oid FROM pg_database WHERE datname = current_database());
+EXCEPTION WHEN OTHERS THEN
+    RETURN NULL;
+END $$;
+CREATE FUNCTION quorate.quorate_try_write(_store text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM "quorate".quorate_begin();
+    LOCK TABLE "quorate".quorate_head, "quorate".quorate_log, "quorate".quorate_snapshot
+    IN ROW EXCLUSIVE MODE;
+    BEGIN -- the rollback releases this lock, so that appends do not wait for a slow commit
+        PERFORM "quorate".quorate_lock(_store, 'append');
+        RAISE raise_exception;
+    EXCEPTION WHEN raise_exception THEN
+    END;
+    PERFORM "quorate".quorate_lock(_store, 'flush');
+    PERFORM FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    INSERT INTO "quorate".quorate_log
+    SELECT _store, -1, 0, 0, 0, 0, string_agg(sha256(int4send(n)), '')
+    FROM generate_series(1, 1024) n;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot = -1;
+END $$;
+CREATE FUNCTION quorate.quorate_write_part(_store text, _slot bigint, _writer bigint, _part integer, _data bytea, _lock_timeout text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true),
+        set_config('lock_timeout', _lock_timeout, true);
+    INSERT INTO "quorate".quorate_snapshot VALUES (_store, _slot, _writer, _part, _data);
+END $$;
+CREATE TABLE quorate.quorate_head (
+    store text NOT NULL,
+    format integer NOT NULL,
+    grace_ms bigint NOT NULL,
+    slot bigint DEFAULT 0 NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint DEFAULT 0 NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    txid bigint NOT NULL,
+    instance text NOT NULL,
+    timeline text,
+    epoch bigint NOT NULL,
+    previous_epoch bigint DEFAULT 0 NOT NULL,
+    epoch_slot bigint DEFAULT 0 NOT NULL,
+    grace_until_ms bigint DEFAULT 0 NOT NULL,
+    snapshot_slot bigint DEFAULT 0 NOT NULL,
+    snapshot_writer bigint NOT NULL,
+    snapshot_parts integer NOT NULL,
+    snapshot_log_bytes bigint DEFAULT 0 NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_log (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    entry bytea NOT NULL,
+    is_confirmed boolean DEFAULT false NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_snapshot (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    writer bigint NOT NULL,
+    part integer NOT NULL,
+    data bytea NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+INSERT INTO quorate.quorate_head VALUES ('retired', 1, 20000, 6, 4777088456449616196, 377, 137, 1799499538778, 744, '1799499538385293/base/16384/', 'run 7728791662544792923/00000001/16384/1799499537507712', 929720911455705930, 929720911324179117, 2, 20031, 0, 821059237063917416, 2, 0);
+INSERT INTO quorate.quorate_head VALUES ('default', 1, 20000, 198, -1869568575569741074, 35737, 6736, 1799499545609, 1162, '1799499538385293/base/16384/', 'run 7728791662544792923/00000001/16384/1799499537507712', 929720912286309946, 0, 0, 0, 120, 988428338322406242, 5, 23052);
+INSERT INTO quorate.quorate_log VALUES ('retired', 1, 113449665210820136, 78, 11, 1799499538652, '\x970093000300cf0ce7083e33baeaad009196a177cf20c3765b8e8b40c80101ce0005e71d9291049c01c4066265666f7265c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 2, -2395601343797579767, 97, 31, 1799499538672, '\x970193000300000090cf0ce7083e3b91db4a00', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 3, -7537801837795542832, 178, 75, 1799499538716, '\x970093000300d3dec11d452f7f3009ce148f51439196a177cf1f44466ed0d008e10101ce0005e75d9291049c01c4056166746572c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 4, -6078613817475658206, 219, 80, 1799499538721, '\x970093000300d39764592a5ee8f8d0ce28cac46e9196a177cf1f44466ed0d008e10303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 5, 5946024123635015936, 336, 129, 1799499538770, '\x970093000300d3aba46cf05a950e22ce28cac46e9196a177cf1e0d22b3a7af84750101ce0005e792929104950b9195c40e71756f726174652f6c6f636b732f030000c40e71756f726174652f6c6f636b7330919c01c40f71756f726174652f72657469726564c4000000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 6, 4777088456449616196, 377, 137, 1799499538778, '\x970093000300cf5284856fe32b2100ce9e2c857e9196a177cf1e0d22b3a7af84750303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 1, -3893743171369554677, 71, 16, 1799499538889, '\x970093000300cf0ce7083e6d13de3a009196a177cf11c83e76909c6ffe0101ce0005e80a9291049c01c40c66697273742f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 2, 4080694177398786605, 146, 24, 1799499538897, '\x970093000300d3c9f6a5372fea2d0bcecba453189196a177cf11c83e76909c6ffe0303ce0005e814919c01c40c66697273742f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 3, -3771055461732455079, 218, 31, 1799499538904, '\x970093000300cf38a189bbe0dc0a2dce4cf0febf9196a177cf11c83e76909c6ffe0404ce0005e81a919c01c40a66697273742f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 4, 6494848194972289477, 279, 34, 1799499538907, '\x970093000300d3cbaa85099723ed59cef65a1d149196a177cf11c83e76909c6ffe0505ce0005e81e919602c40a66697273742f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 5, -4247849032832784506, 407, 39, 1799499538912, '\x970093000300cf5a225605ab6909c5cebc3a74ed9196a177cf11c83e76909c6ffe0606ce0005e82291950b9195c40c66697273742f636f6c6f75720000c405677265656ec0929c01c40b66697273742f656d707479c4000000c2c200c2c2c2009c01c40b66697273742f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 6, 5130486462597130058, 488, 43, 1799499538916, '\x970093000300d3c50c9bcf8a83e786ce02bdc2489196a177cf11c83e76909c6ffe0707ce0005e827919c01c40e66697273742f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 7, -4754352947443673043, 538, 47, 1799499538920, '\x970093000300cf47332641580d674aced93cffbb9196a177cf11c83e76909c6ffe0808ce0005e82b91940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 8, -3909452903804545621, 695, 68, 1799499538941, '\x970093000300d3be05252f16c9d82dced93cffbb9196a177cf11c83e76909c6ffe0909ce0005e840919c01c41b71756f726174652f6c6f636b732f66697273742532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533382e393430313139332c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 9, 8178198924403918198, 971, 71, 1799499538944, '\x970093000300d3c9bed54c129c55abce27d750d09196a177cf11c83e76909c6ffe0a0ace0005e84391950b9195c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f303030303030303030303030303030370400cf0ce7083e6d13de3cc0919c01c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f30303030303030303030303030303037c4677b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533382e393430313139332c227065726d697473223a312c2276616c7565223a226148523063446f764c325a70636e4e304f6a67774d44413d227dcf0ce7083e6d13de3c00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 10, -5861480596334401177, 1133, 74, 1799499538947, '\x970093000300cf717ecc977f93c576cedc701aff9196a177cf11c83e76909c6ffe0b0bce0005e846919c01c42071756f726174652f6c6f636b732f666972737425323073656d6170686f72652fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533382e393436353033362c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 11, 2062253549893759883, 1308, 77, 1799499538950, '\x970093000300d3aea7d673fda4a967ce06845c829196a177cf11c83e76909c6ffe0c0cce0005e849919c01c42471756f726174652f6c6f636b732f66697273742532307368617265642532306c6f636b2fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533382e393439313631382c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 12, 3322817866083792640, 1497, 79, 1799499538952, '\x970093000300cf1c9e98ad6634b38bcee6f60a379196a177cf11c83e76909c6ffe0d0dce0005e84b91950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a226669727374227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 13, 878708991879976359, 1680, 83, 1799499538956, '\x970093000300cf2e1d053e813ef700ce1fb668e89196a177cf11c83e76909c6ffe0e0ece0005e84f91950b90919c01c42471756f726174652f7374617475732f66697273742532306f7574626f782f6f7574626f78c44b7b2274797065223a226f7574626f78222c226e616d65223a226669727374206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 14, 7721427838703564616, 1876, 87, 1799499538960, '\x970093000300cf0c31cd2c29f295a7ceb6ba904c9196a177cf11c83e76909c6ffe0f0fce0005e85391950b90919c01c42871756f726174652f7374617475732f666972737425323064617461626173652f696e2d646f756274c4547b2274797065223a22696e2d646f756274222c226e616d65223a226669727374206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 15, 750986548547049460, 2019, 188, 1799499539061, '\x970093000300cf6b2805b59cbcf748ce0b7cb95e9196a177cf00f2e3d7f7c7447c0101ce0005e8b79291049c01c44371756f726174652f6a6f62732f66697273742532306a6f622f776f726b6572732f613365313162396463376435313164302f663262653235626231363061353233342fc40e22636c69656e743a31303535352200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 16, 9064584863356078277, 3416, 199, 1799499539072, '\x970093000300cf0a6c0a49793e57f4ce7731fcd49196a177cf00f2e3d7f7c7447c0303ce0005e8c391950b9495c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430020000c095c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430020000c095c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430c5012f7b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c4d57b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333637332c2273747265616b5f7374617274223a313739393439393533392e303731333637337d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430c4f57b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c49e7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 17, -8007185446130348194, 3582, 208, 1799499539081, '\x970093000300cf7dcbdfe830b8c8c5ce7f458d5a9196a177cf00f2e3d7f7c7447c0404ce0005e8cc919c01c41d71756f726174652f6c6f636b732f66697273742532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e303739363636362c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 18, -4089796191492425429, 3912, 216, 1799499539089, '\x970093000300d390e0c342b8b90f5eceee82462d9196a177cf00f2e3d7f7c7447c0505ce0005e8d491950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f737461746502000fc0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4b97b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935322c2261646d6974746564223a3930373933303537383430333334347d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 19, 2838463775132447517, 4286, 243, 1799499539116, '\x970093000300d3c73e20085259392bceb716f6a69196a177cf00f2e3d7f7c7447c0606ce0005e8ef929c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302fc4697b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e313135303736352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2266326265323562623136306135323334227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312fc4687b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e3131353138392c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2266326265323562623136306135323334227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 20, -7575823426332977770, 5033, 258, 1799499539131, '\x970093000300cf27643fc3c095731dce6ebc4a739196a177cf00f2e3d7f7c7447c0808ce0005e8fe92950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935322c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333334367d2c2261646d6974746564223a3930373933303537383430333334347d0000c2c200c2c2c20090cf0ce7083e6d13de3a950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935322c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333334377d2c2261646d6974746564223a3930373933303537383430333334347d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 21, -7856270091973457109, 5365, 268, 1799499539141, '\x970093000300d396dd44bb70571596ce6679634b9196a177cf00f2e3d7f7c7447c0a0ace0005e90891950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f303030303030303030303030303031320400cf0ce7083e6d13de42c0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f30303030303030303030303030303132c47d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e313135303736352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2266326265323562623136306135323334222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de4200c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 52, 7271172400311065805, 10996, 564, 1799499539437, '\x970093000300d3e7429b2718e6ab64ce381f51e69196a177cf11c83e76909c6ffe2424ce0005ea2e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 22, 3545129105201602897, 5696, 272, 1799499539145, '\x970093000300d392f8ebf9c4658b2bcef68c77d49196a177cf00f2e3d7f7c7447c0b0ace0005e90991950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f303030303030303030303030303031330400cf0ce7083e6d13de43c0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f30303030303030303030303030303133c47c7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e3131353138392c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2266326265323562623136306135323334222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de4300c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 23, -1297289239899551116, 6423, 281, 1799499539154, '\x970093000300cf3132d4236670a151cec00efa279196a177cf00f2e3d7f7c7447c0c0cce0005e91591950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020014c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f30c501117b226964223a226669727374207368617264732f7368617264732d322f302f323032372d30312d30395431323a35383a35392e3133375a222c227363686564756c6564223a22323032372d30312d30395431323a35383a35392e3133373631385a222c2273746172746564223a22323032372d30312d30395431323a35383a35392e3133373631385a222c22656e646564223a22323032372d30312d30395431323a35383a35392e3133393134365a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935322c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333334367d2c2261646d6974746564223a3930373933303537383430333334347d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 24, -4196496324057246343, 6873, 298, 1799499539171, '\x970093000300d3edff1a4f44d9ca74ce692a9d749196a177cf11c83e76909c6ffe1010ce0005e92691950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502000fc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501367b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333637332c2273747265616b5f7374617274223a313739393439393533392e303731333637332c2272756e73223a5b7b227363686564756c6564223a313739393439393533392e302c2274726967676572223a226d616e75616c2d3130346466376434227d5d2c226c6173745f74726967676572223a226d616e75616c2d3130346466376434227d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 25, -408268385792612703, 7027, 308, 1799499539181, '\x970093000300d3c5c30cd3c755d579ceef4c1fa89196a177cf00f2e3d7f7c7447c0d0dce0005e930919c01c41a71756f726174652f6c6f636b732f66697273742532306a6f622fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393533392e313737383133332c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 26, 6988539590461215791, 7650, 314, 1799499539187, '\x970093000300d3fa558a10f3cf26a1ce4d1e3e8e9196a177cf00f2e3d7f7c7447c0e0ece0005e93791950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020018c0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501e37b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333637332c2273747265616b5f7374617274223a313739393439393533392e303731333637332c2272756e73223a5b7b227363686564756c6564223a313739393439393533392e302c2274726967676572223a226d616e75616c2d3130346466376434222c2273746172746564223a313739393439393533392e313836363338342c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930373933303537383430333335332c22776f726b6572223a22636c69656e743a3130353535222c2273746172746564223a313739393439393533392e313836363338347d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3130346466376434222c226f776e6572223a2266326265323562623136306135323334222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 27, -7839632837262499964, 8415, 325, 1799499539198, '\x970093000300cf60fc47bb0c31d42fce3ef936bb9196a177cf00f2e3d7f7c7447c0f0fce0005e94291950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001ac0929c01c41a71756f726174652f72756e732f66697273742532306a6f622f30c4ef7b226964223a226669727374206a6f622f323032372d30312d30395431323a35383a35395a2f6d616e75616c2d3130346466376434222c227363686564756c6564223a22323032372d30312d30395431323a35383a35395a222c2273746172746564223a22323032372d30312d30395431323a35383a35392e3138363633385a222c22656e646564223a22323032372d30312d30395431323a35383a35392e3139363131365a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501597b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333637332c2273747265616b5f7374617274223a313739393439393533392e303731333637332c226c6173745f74726967676572223a226d616e75616c2d3130346466376434222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393533392e302c226f776e6572223a2266326265323562623136306135323334222c226c6173745f656e646564223a313739393439393533392e3139363131367d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 28, 8648003432587428604, 8470, 336, 1799499539209, '\x970093000300d3933407787d7b1f84cefc2c29849196a177cf00f2e3d7f7c7447c1010ce0005e94c919327cf0ce7083e6d13de44c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 29, -2171902554533821921, 8569, 431, 1799499539304, '\x970093000300cf7803e14d87bb82fccefb33cd349296a177cf00f2e3d7f7c7447c1111ce0005e9ab919327cf0ce7083e6d13de40c296a177cf00f2e3d7f7c7447c1211ce0005e9ab929327cf0ce7083e6d13de42c29327cf0ce7083e6d13de43c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 30, 4807140169162687408, 8624, 437, 1799499539310, '\x970093000300d3e1dbda22463f821fce4d0903f39196a177cf00f2e3d7f7c7447c1411ce0005e9b0919327cf0ce7083e6d13de41c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 31, -2867352295972332802, 9351, 445, 1799499539318, '\x970093000300cf42b66483b87403b0ce95f9d23f9196a177cf00f2e3d7f7c7447c1515ce0005e9b891950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020017c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f31c501117b226964223a226669727374207368617264732f7368617264732d322f312f323032372d30312d30395431323a35383a35392e3133395a222c227363686564756c6564223a22323032372d30312d30395431323a35383a35392e3133393531305a222c2273746172746564223a22323032372d30312d30395431323a35383a35392e3133393531305a222c22656e646564223a22323032372d30312d30395431323a35383a35392e3134313333365a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333935322c2273747265616b5f7374617274223a313739393439393533392e303731333935322c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333334367d2c2261646d6974746564223a3930373933303537383430333334347d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 32, -5477438326800333230, 9392, 449, 1799499539322, '\x970093000300d3d8351e4758ab1afecea4dfba729196a177cf00f2e3d7f7c7447c1616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 33, -6323721261687567101, 9894, 464, 1799499539337, '\x970093000300d3b3fc3adccbf4c652cea4dfba729196a177cf11c83e76909c6ffe1111ce0005e9cc91950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001bc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c5016a7b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393533392e303731333637332c2273747265616b5f7374617274223a313739393439393533392e303731333637332c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3130346466376434222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393533392e302c226f776e6572223a2266326265323562623136306135323334222c226c6173745f656e646564223a313739393439393533392e3139363131367d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 34, -6727430672690283402, 9952, 469, 1799499539342, '\x970093000300d3a83da1045a870d03ce381f51e69196a177cf11c83e76909c6ffe1212ce0005e9d1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 35, -8625374138324518708, 10010, 472, 1799499539345, '\x970093000300d3a2a35d72573a7c76ce381f51e69196a177cf11c83e76909c6ffe1313ce0005e9d4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 36, 7431545600763172448, 10068, 476, 1799499539349, '\x970093000300d3884c83eb9e5378ccce381f51e69196a177cf11c83e76909c6ffe1414ce0005e9d8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 37, -1216441965768413698, 10126, 480, 1799499539353, '\x970093000300cf67222759919b1660ce381f51e69196a177cf11c83e76909c6ffe1515ce0005e9dc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 38, -1527779679286080113, 10184, 484, 1799499539357, '\x970093000300d3ef1e547a247eedfece381f51e69196a177cf11c83e76909c6ffe1616ce0005e9e0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 39, -2690492236000518409, 10242, 488, 1799499539361, '\x970093000300d3eacc3c79e917cd8fce381f51e69196a177cf11c83e76909c6ffe1717ce0005e9e4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 40, 2085448330855472992, 10300, 492, 1799499539365, '\x970093000300d3daa97390f23e1ef7ce381f51e69196a177cf11c83e76909c6ffe1818ce0005e9e8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 41, 69057753756927920, 10358, 496, 1799499539369, '\x970093000300cf1cf100352e125f60ce381f51e69196a177cf11c83e76909c6ffe1919ce0005e9ec919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 42, 3281030076158629287, 10416, 500, 1799499539373, '\x970093000300cf00f557a941ab07b0ce381f51e69196a177cf11c83e76909c6ffe1a1ace0005e9f0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 43, -5484117272037015788, 10474, 504, 1799499539377, '\x970093000300cf2d888f787aced5a7ce381f51e69196a177cf11c83e76909c6ffe1b1bce0005e9f4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 44, 4738346816994175874, 10532, 516, 1799499539389, '\x970093000300d3b3e48065ada63f14ce381f51e69196a177cf11c83e76909c6ffe1c1cce0005e9fc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 45, -5717661277426636711, 10590, 523, 1799499539396, '\x970093000300cf41c1fd53418a6b82ce381f51e69196a177cf11c83e76909c6ffe1d1dce0005ea07919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 46, -6253820388848412590, 10648, 529, 1799499539402, '\x970093000300d3b0a6c95c94faa859ce381f51e69196a177cf11c83e76909c6ffe1e1ece0005ea0d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 47, 523006008162187656, 10706, 537, 1799499539410, '\x970093000300d3a935f77d91985852ce381f51e69196a177cf11c83e76909c6ffe1f1fce0005ea15919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 48, 5269250062748213096, 10764, 547, 1799499539420, '\x970093000300cf0742173183e6f988ce381f51e69196a177cf11c83e76909c6ffe2020ce0005ea1d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 49, 2523396364392722449, 10822, 554, 1799499539427, '\x970093000300cf49202303aecfdf68ce381f51e69196a177cf11c83e76909c6ffe2121ce0005ea24919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 50, 8459252120408681280, 10880, 558, 1799499539431, '\x970093000300cf2304e79fb723f011ce381f51e69196a177cf11c83e76909c6ffe2222ce0005ea2a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 51, -1782691910261494940, 10938, 560, 1799499539433, '\x970093000300cf75654cfc066deb40ce381f51e69196a177cf11c83e76909c6ffe2323ce0005ea2c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 53, 4142817661244264588, 11054, 566, 1799499539439, '\x970093000300cf64e864c6152a5ccdce381f51e69196a177cf11c83e76909c6ffe2525ce0005ea32919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 54, -3501841142543905205, 11112, 573, 1799499539446, '\x970093000300cf397e3eb69badd08cce381f51e69196a177cf11c83e76909c6ffe2626ce0005ea39919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 55, -3705008255751912330, 11170, 576, 1799499539449, '\x970093000300d3cf66f608ced28e4bce381f51e69196a177cf11c83e76909c6ffe2727ce0005ea3c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 56, 3282023889741458234, 11228, 580, 1799499539453, '\x970093000300d3cc952a9f12048476ce381f51e69196a177cf11c83e76909c6ffe2828ce0005ea3f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 57, 8496968259808966068, 11286, 584, 1799499539457, '\x970093000300cf2d8c1756bc62ab3ace381f51e69196a177cf11c83e76909c6ffe2929ce0005ea43919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 58, -4879651794050456798, 11344, 588, 1799499539461, '\x970093000300cf75eb4b9d09aeb5b4ce381f51e69196a177cf11c83e76909c6ffe2a2ace0005ea48919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 59, -4595545882630411924, 11402, 592, 1799499539465, '\x970093000300d3bc47fe8bfc066322ce381f51e69196a177cf11c83e76909c6ffe2b2bce0005ea4c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 60, 8303020100002725234, 11460, 596, 1799499539469, '\x970093000300d3c039575e34ce296cce381f51e69196a177cf11c83e76909c6ffe2c2cce0005ea50919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 61, 7221078986962297913, 11518, 601, 1799499539474, '\x970093000300cf733a40ca27973d72ce381f51e69196a177cf11c83e76909c6ffe2d2dce0005ea54919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 62, -7721693776905691931, 11576, 604, 1799499539477, '\x970093000300cf64366d1468ece439ce381f51e69196a177cf11c83e76909c6ffe2e2ece0005ea58919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 63, 507397321046689385, 11634, 609, 1799499539482, '\x970093000300d394d7086bd3311ce5ce381f51e69196a177cf11c83e76909c6ffe2f2fce0005ea5c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 64, 2644627332862785551, 11692, 612, 1799499539485, '\x970093000300cf070aa32cd8f90669ce381f51e69196a177cf11c83e76909c6ffe3030ce0005ea60919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 65, 3459971121758472645, 11750, 619, 1799499539492, '\x970093000300cf24b39a8c2293380fce381f51e69196a177cf11c83e76909c6ffe3131ce0005ea66919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 66, 413980672874510740, 11808, 624, 1799499539497, '\x970093000300cf300449674d8609c5ce381f51e69196a177cf11c83e76909c6ffe3232ce0005ea6c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 67, -4854936159469239906, 11866, 628, 1799499539501, '\x970093000300cf05bec13a868ff994ce381f51e69196a177cf11c83e76909c6ffe3333ce0005ea70919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 68, 434737096702455935, 11924, 632, 1799499539505, '\x970093000300d3bc9fcd4917a3019ece381f51e69196a177cf11c83e76909c6ffe3434ce0005ea74919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 69, -7535014539755926108, 11982, 641, 1799499539514, '\x970093000300cf06087f160ba2707fce381f51e69196a177cf11c83e76909c6ffe3535ce0005ea7c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 70, -1087562577884663362, 12040, 644, 1799499539517, '\x970093000300d3976e4032c471cda4ce381f51e69196a177cf11c83e76909c6ffe3636ce0005ea80919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 71, -6970907016625677041, 12098, 649, 1799499539522, '\x970093000300d3f0e83398fa2d31bece381f51e69196a177cf11c83e76909c6ffe3737ce0005ea85919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 72, -8318167249594956142, 12156, 655, 1799499539528, '\x970093000300d39f425d0077bf9d0fce381f51e69196a177cf11c83e76909c6ffe3838ce0005ea8b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 73, -673974288555881917, 12214, 658, 1799499539531, '\x970093000300d38c8feef5419ac692ce381f51e69196a177cf11c83e76909c6ffe3939ce0005ea8e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 74, 8295350428723898990, 12272, 664, 1799499539537, '\x970093000300d3f6a58ff496e14a43ce381f51e69196a177cf11c83e76909c6ffe3a3ace0005ea94919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 75, 2806888459692783372, 12330, 668, 1799499539541, '\x970093000300cf731f0143a778ea6ece381f51e69196a177cf11c83e76909c6ffe3b3bce0005ea98919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 76, 4888158632304077933, 12388, 673, 1799499539546, '\x970093000300cf26f4122ebc21b70cce381f51e69196a177cf11c83e76909c6ffe3c3cce0005ea9c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 77, 8934463959311641091, 12446, 679, 1799499539552, '\x970093000300cf43d63a60a43e6c6dce381f51e69196a177cf11c83e76909c6ffe3d3dce0005eaa0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 78, 975574310419591594, 12504, 684, 1799499539557, '\x970093000300cf7bfd97a2594cea03ce381f51e69196a177cf11c83e76909c6ffe3e3ece0005eaa8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 79, -6816185257147539273, 12562, 688, 1799499539561, '\x970093000300cf0d89efaaa08e71aace381f51e69196a177cf11c83e76909c6ffe3f3fce0005eaac919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 80, -6153136187070794631, 12620, 692, 1799499539565, '\x970093000300d3a1680b9f507760b7ce381f51e69196a177cf11c83e76909c6ffe4040ce0005eab0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 81, -4979003190942757475, 12678, 696, 1799499539569, '\x970093000300d3aa9bab3d130b3479ce381f51e69196a177cf11c83e76909c6ffe4141ce0005eab4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 82, -6558874365442134004, 12736, 700, 1799499539573, '\x970093000300d3bae706fa4c520d9dce381f51e69196a177cf11c83e76909c6ffe4242ce0005eab8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 83, -7906480342181758181, 12794, 704, 1799499539577, '\x970093000300d3a4fa3283d967f00cce381f51e69196a177cf11c83e76909c6ffe4343ce0005eabc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 84, 4263014535342336728, 12868, 1716, 1799499540589, '\x970093000300d392468a04e4a5bb1bce381f51e69196a177cf11c83e76909c6ffe4444ce0005eeaa919c01c40d7365636f6e642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 85, -4747731320166335760, 12944, 1720, 1799499540593, '\x970093000300cf3b2945222b682ad8ce64177c129196a177cf11c83e76909c6ffe4545ce0005eeb3919c01c40d7365636f6e642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 86, -1845234790686093450, 13017, 1729, 1799499540602, '\x970093000300d3be1cab84d47d3af0ce5edb13cc9196a177cf11c83e76909c6ffe4646ce0005eebc919c01c40b7365636f6e642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 87, 5866264076578511665, 13079, 1734, 1799499540607, '\x970093000300d3e66468bbfdf68f76ce1ae858c29196a177cf11c83e76909c6ffe4747ce0005eec1919602c40b7365636f6e642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 88, -8674417744242027287, 13210, 1744, 1799499540617, '\x970093000300cf51692818cb18db31ce409e4a329196a177cf11c83e76909c6ffe4848ce0005eec691950b9195c40d7365636f6e642f636f6c6f75720000c405677265656ec0929c01c40c7365636f6e642f656d707479c4000000c2c200c2c2c2009c01c40c7365636f6e642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 89, -6031045292770381352, 13292, 1749, 1799499540622, '\x970093000300d3879e4705491bd4e9cece48443d9196a177cf11c83e76909c6ffe4949ce0005eed0919c01c40f7365636f6e642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 90, 124918682270534704, 13342, 1757, 1799499540630, '\x970093000300d3ac4d6c42942131d8ce94db25ba9196a177cf11c83e76909c6ffe4a4ace0005eed891940ec0cd138ec00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 91, -4521118076362890591, 13500, 1763, 1799499540636, '\x970093000300cf01bbcce1328b8c30ce94db25ba9196a177cf11c83e76909c6ffe4b4bce0005eede919c01c41c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e363335313231362c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 92, 44215718105123957, 13778, 1769, 1799499540642, '\x970093000300d3c141c3103ecae2a1ce7494fabd9196a177cf11c83e76909c6ffe4c4cce0005eee491950b9195c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f303030303030303030303030303032390400cf0ce7083e6d13de46c0919c01c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f30303030303030303030303030303239c4677b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e363335313231362c227065726d697473223a312c2276616c7565223a226148523063446f764c334e6c593239755a446f344d444177227dcf0ce7083e6d13de4600c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 93, 8010843556830368336, 13940, 1775, 1799499540648, '\x970093000300cf009d15f61b250c75ceed2325129196a177cf11c83e76909c6ffe4d4dce0005eee9919c01c42171756f726174652f6c6f636b732f7365636f6e6425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e3634363138382c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 94, 3523616019781095944, 14116, 1781, 1799499540654, '\x970093000300cf6f2c3bc58c19d250ced5863e1d9196a177cf11c83e76909c6ffe4e4ece0005eeef919c01c42571756f726174652f6c6f636b732f7365636f6e642532307368617265642532306c6f636b2fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e363532303034372c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 95, -1203115382222284286, 14306, 1786, 1799499540659, '\x970093000300cf30e66619dfed9208ce1cf6f6a39196a177cf11c83e76909c6ffe4f4fce0005eef591950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4117b226e616d65223a227365636f6e64227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 96, -4952632448014550013, 14491, 1802, 1799499540675, '\x970093000300d3ef4dacef2ad51a02ce55725f139196a177cf11c83e76909c6ffe5050ce0005ef0091950b90919c01c42571756f726174652f7374617475732f7365636f6e642532306f7574626f782f6f7574626f78c44c7b2274797065223a226f7574626f78222c226e616d65223a227365636f6e64206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 97, -6521871006033690245, 14689, 1809, 1799499540682, '\x970093000300d3bb44b7075904fc03ce7b3602e89196a177cf11c83e76909c6ffe5151ce0005ef0c91950b90919c01c42971756f726174652f7374617475732f7365636f6e6425323064617461626173652f696e2d646f756274c4557b2274797065223a22696e2d646f756274222c226e616d65223a227365636f6e64206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 98, 8450594311507432186, 14833, 1845, 1799499540718, '\x970093000300d3a57da8dfd671417bcea5bad9a79196a177cf218a120c4e997ace0101ce0005ef309291049c01c44471756f726174652f6a6f62732f7365636f6e642532306a6f622f776f726b6572732f306337383830663962396234356166612f623738623038623136653963383839312fc40e22636c69656e743a31303535352200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 162, 3663610478912611656, 25496, 3367, 1799499542240, '\x970093000300cf25ff3cf71c69ab79ceca8888be9196a177cf11c83e76909c6ffecc83cc83ce0005f521919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 163, -8349762503773416347, 25556, 3377, 1799499542250, '\x970093000300cf32d7c251e6fc2548ceca8888be9196a177cf11c83e76909c6ffecc84cc84ce0005f52b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 164, 3732548242798032901, 25616, 3392, 1799499542265, '\x970093000300d38c1faf3de3b59465ceca8888be9196a177cf11c83e76909c6ffecc85cc85ce0005f53a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 99, 1602039650845284584, 16240, 1872, 1799499540745, '\x970093000300cf75468ac0ce5652facec018b6739196a177cf218a120c4e997ace0303ce0005ef4c91950b9495c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661020000c095c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020000c095c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661020000c095c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020000c0949c01c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661c501307b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c4d67b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e373433353030372c2273747265616b5f7374617274223a313739393439393534302e373433353030377d0000c2c200c2c2c2009c01c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661c4f67b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c49d7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535317d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 100, 8447303344282378617, 16407, 1906, 1799499540779, '\x970093000300cf163b969310b958e8ced8e528409196a177cf218a120c4e997ace0404ce0005ef66919c01c41e71756f726174652f6c6f636b732f7365636f6e642532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e373730343137352c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 101, -5488769425334604972, 16738, 1933, 1799499540806, '\x970093000300cf753ad9a2c9eba179cef0d2a5649196a177cf218a120c4e997ace0505ce0005ef8791950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020031c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4b87b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535312c2261646d6974746564223a3930373933303537383430333337387d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 102, 572181519913953918, 17114, 2016, 1799499540889, '\x970093000300d3b3d3f949d4e7eb54ce4523a36b9196a177cf218a120c4e997ace0606ce0005efc7929c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302fc4687b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e3833393337362c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262373862303862313665396338383931227d7d00cd2710c2c300c2c2c2009c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312fc4697b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e383339353631372c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262373862303862313665396338383931227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 103, 5985111041954246270, 17863, 2074, 1799499540947, '\x970093000300cf07f0cc0f9183aa7eceda6c4ba49196a177cf218a120c4e997ace0808ce0005f01292950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4f97b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535312c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333338307d2c2261646d6974746564223a3930373933303537383430333337387d0000c2c200c2c2c20090cf0ce7083e6d13de3a950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4f97b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535312c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333338317d2c2261646d6974746564223a3930373933303537383430333337387d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 104, 3580830122981871245, 18196, 2096, 1799499540969, '\x970093000300cf530f62c83cf36e7eced7a352789196a177cf218a120c4e997ace0a0ace0005f02a91950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f303030303030303030303030303033340400cf0ce7083e6d13de4cc0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f30303030303030303030303030303334c47c7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e3833393337362c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262373862303862313665396338383931222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de4c00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 105, -214914124442908213, 19667, 2137, 1799499541010, '\x970093000300cf31b1aa06595a4e8dce51b9ddcb9396a177cf218a120c4e997ace0b0bce0005f04d91950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020036c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f30c501127b226964223a227365636f6e64207368617264732f7368617264732d322f302f323032372d30312d30395431323a35393a30302e3936355a222c227363686564756c6564223a22323032372d30312d30395431323a35393a30302e3936353531355a222c2273746172746564223a22323032372d30312d30395431323a35393a30302e3936353531355a222c22656e646564223a22323032372d30312d30395431323a35393a30302e3936363333315a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501067b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535312c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333338307d2c2261646d6974746564223a3930373933303537383430333337387d0000c2c200c2c2c20090cf0ce7083e6d13de3a96a177cf11c83e76909c6ffe5252ce0005f04d91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020031c0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501377b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e373433353030372c2273747265616b5f7374617274223a313739393439393534302e373433353030372c2272756e73223a5b7b227363686564756c6564223a313739393439393534312e302c2274726967676572223a226d616e75616c2d3938373035343135227d5d2c226c6173745f74726967676572223a226d616e75616c2d3938373035343135227d0000c2c200c2c2c20090cf0ce7083e6d13de3a96a177cf218a120c4e997ace0c0bce0005f04e91950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f303030303030303030303030303033350400cf0ce7083e6d13de4dc0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f30303030303030303030303030303335c47d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534302e383339353631372c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262373862303862313665396338383931222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de4d00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 106, -5797521357740579315, 19821, 2162, 1799499541035, '\x970093000300d3fd0478be135dc9cbce2359564b9196a177cf218a120c4e997ace0d0dce0005f06c919c01c41b71756f726174652f6c6f636b732f7365636f6e642532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534312e3033323235362c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 107, 4203815206743725789, 20447, 2184, 1799499541057, '\x970093000300d3af8b110aae21e60dcea680a5489196a177cf218a120c4e997ace0e0ece0005f08391950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020039c0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501e47b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e373433353030372c2273747265616b5f7374617274223a313739393439393534302e373433353030372c2272756e73223a5b7b227363686564756c6564223a313739393439393534312e302c2274726967676572223a226d616e75616c2d3938373035343135222c2273746172746564223a313739393439393534312e303439383532312c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930373933303537383430333338372c22776f726b6572223a22636c69656e743a3130353535222c2273746172746564223a313739393439393534312e303439383532317d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3938373035343135222c226f776e6572223a2262373862303862313665396338383931222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 108, 8442613097191816278, 21218, 2231, 1799499541104, '\x970093000300cf3a56f3a8635856ddcec4b909869196a177cf218a120c4e997ace0f0fce0005f0ac91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003cc0929c01c41b71756f726174652f72756e732f7365636f6e642532306a6f622f30c4f07b226964223a227365636f6e64206a6f622f323032372d30312d30395431323a35393a30315a2f6d616e75616c2d3938373035343135222c227363686564756c6564223a22323032372d30312d30395431323a35393a30315a222c2273746172746564223a22323032372d30312d30395431323a35393a30312e3034393835325a222c22656e646564223a22323032372d30312d30395431323a35393a30312e3038373231395a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c5015b7b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e373433353030372c2273747265616b5f7374617274223a313739393439393534302e373433353030372c226c6173745f74726967676572223a226d616e75616c2d3938373035343135222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393534312e302c226f776e6572223a2262373862303862313665396338383931222c226c6173745f656e646564223a313739393439393534312e303837323139327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 109, 4045341746557071190, 21273, 2247, 1799499541120, '\x970093000300cf752a2fe18a2dbc56ce415551039196a177cf218a120c4e997ace1010ce0005f0bd919327cf0ce7083e6d13de4ec20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 110, 978721476143115344, 21372, 2345, 1799499541218, '\x970093000300cf3823f0e2a697af56ce718319dc9296a177cf218a120c4e997ace1111ce0005f124919327cf0ce7083e6d13de4ac296a177cf218a120c4e997ace1211ce0005f124929327cf0ce7083e6d13de4cc29327cf0ce7083e6d13de4dc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 111, 140209012541781121, 21427, 2364, 1799499541237, '\x970093000300cf0d951dff3f8e6c50ceb94872e79196a177cf218a120c4e997ace1411ce0005f12c919327cf0ce7083e6d13de4bc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 165, 3721262024329961512, 25691, 4402, 1799499543275, '\x970093000300cf33ccacd9d6fc3805ceca8888be9196a177cf11c83e76909c6ffecc86cc86ce0005f92d919c01c40c74686972642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 166, 8459369192273909017, 25768, 4409, 1799499543282, '\x970093000300cf33a494185456a028ce40d5a7c39196a177cf11c83e76909c6ffecc87cc87ce0005f934919c01c40c74686972642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 167, 2475822943405776255, 25842, 4412, 1799499543285, '\x970093000300cf7565b775f15e9519cef33cfcd39196a177cf11c83e76909c6ffecc88cc88ce0005f938919c01c40a74686972642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 112, 6523554482444226534, 22157, 2375, 1799499541248, '\x970093000300cf01f21f5aa2dc7481ce8597e5869196a177cf218a120c4e997ace1515ce0005f14091950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020038c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f31c501127b226964223a227365636f6e64207368617264732f7368617264732d322f312f323032372d30312d30395431323a35393a30312e3030305a222c227363686564756c6564223a22323032372d30312d30395431323a35393a30312e3030303639305a222c2273746172746564223a22323032372d30312d30395431323a35393a30312e3030303639305a222c22656e646564223a22323032372d30312d30395431323a35393a30312e3030313733355a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501067b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e3734333535312c2273747265616b5f7374617274223a313739393439393534302e3734333535312c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333338307d2c2261646d6974746564223a3930373933303537383430333337387d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 113, -8195168944740453656, 22198, 2399, 1799499541272, '\x970093000300cf5a88523d0efecfe6ce8c8a0e6d9196a177cf218a120c4e997ace1616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 114, -772607370235925060, 22704, 2440, 1799499541313, '\x970093000300d38e44e943be6eb2e8ce8c8a0e6d9196a177cf11c83e76909c6ffe5353ce0005f18491950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003dc0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c5016c7b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534302e373433353030372c2273747265616b5f7374617274223a313739393439393534302e373433353030372c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3938373035343135222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393534312e302c226f776e6572223a2262373862303862313665396338383931222c226c6173745f656e646564223a313739393439393534312e303837323139327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 115, -6986077950463573284, 22762, 2460, 1799499541333, '\x970093000300d3f54725b0b23d2dbcceca8888be9196a177cf11c83e76909c6ffe5454ce0005f198919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 116, 4447857931140344320, 22820, 2471, 1799499541344, '\x970093000300d39f0c771e2d6e02dcceca8888be9196a177cf11c83e76909c6ffe5555ce0005f1a1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 117, 6375348591326237886, 22878, 2483, 1799499541356, '\x970093000300cf3db9f738fd062a00ceca8888be9196a177cf11c83e76909c6ffe5656ce0005f1a7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 118, -1807324309873931151, 22936, 2508, 1799499541381, '\x970093000300cf5879c9c4094994bececa8888be9196a177cf11c83e76909c6ffe5757ce0005f1c3919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 119, 1333368853382031349, 22994, 2524, 1799499541397, '\x970093000300d3e6eb181da4094c71ceca8888be9196a177cf11c83e76909c6ffe5858ce0005f1d8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 120, 2473819612626972992, 23052, 2544, 1799499541417, '\x970093000300cf128113e85c67e7f5ceca8888be9196a177cf11c83e76909c6ffe5959ce0005f1e9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 121, 1048426365005197972, 23110, 2563, 1799499541436, '\x970093000300cf2254c5d4b1067140ceca8888be9196a177cf11c83e76909c6ffe5a5ace0005f1fb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 122, -2716325458707048273, 23168, 2584, 1799499541457, '\x970093000300cf0e8cc2396349f294ceca8888be9196a177cf11c83e76909c6ffe5b5bce0005f212919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 123, 1793744776612176984, 23226, 2613, 1799499541486, '\x970093000300d3da4dac63136a98afceca8888be9196a177cf11c83e76909c6ffe5c5cce0005f225919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 124, 5006538483691487843, 23284, 2627, 1799499541500, '\x970093000300cf18e4a95ee3ae6458ceca8888be9196a177cf11c83e76909c6ffe5d5dce0005f23b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 125, 2578336826642085676, 23342, 2671, 1799499541544, '\x970093000300cf457acc39a2c10263ceca8888be9196a177cf11c83e76909c6ffe5e5ece0005f26b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 126, -6189514792324630385, 23400, 2723, 1799499541596, '\x970093000300cf23c817aee74f372cceca8888be9196a177cf11c83e76909c6ffe5f5fce0005f29c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 127, 5051981401701875197, 23458, 2747, 1799499541620, '\x970093000300d3aa1a6d16ff76f88fceca8888be9196a177cf11c83e76909c6ffe6060ce0005f2af919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 128, -3331842417083067009, 23516, 2772, 1799499541645, '\x970093000300cf461c3e517c51fdfdceca8888be9196a177cf11c83e76909c6ffe6161ce0005f2c8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 129, 4893820049323685460, 23574, 2783, 1799499541656, '\x970093000300d3d1c2eaf97a2f557fceca8888be9196a177cf11c83e76909c6ffe6262ce0005f2d7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 130, 7481276563493510412, 23632, 2801, 1799499541674, '\x970093000300cf43ea5768029f7654ceca8888be9196a177cf11c83e76909c6ffe6363ce0005f2ec919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 131, 4800765228561483319, 23690, 2827, 1799499541700, '\x970093000300cf67d2d565a17c5d0cceca8888be9196a177cf11c83e76909c6ffe6464ce0005f303919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 132, 4260620231430269451, 23748, 2835, 1799499541708, '\x970093000300cf429fbe8a32744637ceca8888be9196a177cf11c83e76909c6ffe6565ce0005f30f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 133, -4637734193839262446, 23806, 2859, 1799499541732, '\x970093000300cf3b20c386d93e6a0bceca8888be9196a177cf11c83e76909c6ffe6666ce0005f31e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 134, 627016943194084398, 23864, 2871, 1799499541744, '\x970093000300d3bfa375528d873512ceca8888be9196a177cf11c83e76909c6ffe6767ce0005f330919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 135, 4448896892875981017, 23922, 2892, 1799499541765, '\x970093000300cf08b39c96773c142ececa8888be9196a177cf11c83e76909c6ffe6868ce0005f348919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 136, 4738324707249177315, 23980, 2906, 1799499541779, '\x970093000300cf3dbda8271e3640d9ceca8888be9196a177cf11c83e76909c6ffe6969ce0005f352919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 137, -5972902237228385968, 24038, 2939, 1799499541812, '\x970093000300cf41c1e9376e0b42e3ceca8888be9196a177cf11c83e76909c6ffe6a6ace0005f368919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 138, 7539671325331451278, 24096, 2963, 1799499541836, '\x970093000300d3ad1bfd0f9fddb950ceca8888be9196a177cf11c83e76909c6ffe6b6bce0005f389919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 139, 3628040021105589840, 24154, 2974, 1799499541847, '\x970093000300cf68a24b1f9d946d8ececa8888be9196a177cf11c83e76909c6ffe6c6cce0005f39a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 140, 3264788698356872793, 24212, 2987, 1799499541860, '\x970093000300cf3259632d50e63e50ceca8888be9196a177cf11c83e76909c6ffe6d6dce0005f3a7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 141, -2263089439650135669, 24270, 2993, 1799499541866, '\x970093000300cf2d4edc0608457659ceca8888be9196a177cf11c83e76909c6ffe6e6ece0005f3ad919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 142, 3403905001699632202, 24328, 3009, 1799499541882, '\x970093000300d3e097e4251eb7418bceca8888be9196a177cf11c83e76909c6ffe6f6fce0005f3b9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 143, -6102952442195563111, 24386, 3038, 1799499541911, '\x970093000300cf2f3d19907b7b644aceca8888be9196a177cf11c83e76909c6ffe7070ce0005f3d9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 144, -7451957922749530825, 24444, 3062, 1799499541935, '\x970093000300d3ab4df516b1d4ad99ceca8888be9196a177cf11c83e76909c6ffe7171ce0005f3f0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 145, 1291521889192561557, 24502, 3083, 1799499541956, '\x970093000300d3989553c05d5b3d37ceca8888be9196a177cf11c83e76909c6ffe7272ce0005f400919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 146, -5154800900062137333, 24560, 3100, 1799499541973, '\x970093000300cf11ec6850c0f6cb95ceca8888be9196a177cf11c83e76909c6ffe7373ce0005f418919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 147, -5244953040751481549, 24618, 3108, 1799499541981, '\x970093000300d3b87677e487eeb40bceca8888be9196a177cf11c83e76909c6ffe7474ce0005f420919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 148, 289673524807673036, 24676, 3140, 1799499542013, '\x970093000300d3b7362eff96672d33ceca8888be9196a177cf11c83e76909c6ffe7575ce0005f434919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 149, 4740145469424048332, 24734, 3155, 1799499542028, '\x970093000300cf040520893aff24ccceca8888be9196a177cf11c83e76909c6ffe7676ce0005f44f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 150, -6472488232696108445, 24792, 3172, 1799499542045, '\x970093000300cf41c86130a8b298ccceca8888be9196a177cf11c83e76909c6ffe7777ce0005f460919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 151, -2677449633641759043, 24850, 3199, 1799499542072, '\x970093000300d3a62d1a3ebd40aa63ceca8888be9196a177cf11c83e76909c6ffe7878ce0005f474919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 152, 7878352270502213632, 24908, 3215, 1799499542088, '\x970093000300d3dad7c9be72c87ebdceca8888be9196a177cf11c83e76909c6ffe7979ce0005f484919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 153, -8816041261086369933, 24966, 3235, 1799499542108, '\x970093000300cf6d5587a612ad3800ceca8888be9196a177cf11c83e76909c6ffe7a7ace0005f49c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 154, -5269510665573951223, 25024, 3248, 1799499542121, '\x970093000300d385a7212eb3c29773ceca8888be9196a177cf11c83e76909c6ffe7b7bce0005f4ac919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 155, -9211148470340104017, 25082, 3267, 1799499542140, '\x970093000300d3b6deeff7fe551909ceca8888be9196a177cf11c83e76909c6ffe7c7cce0005f4bc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 156, -9101948585474274174, 25140, 3281, 1799499542154, '\x970093000300d3802b6d44dbfed0afceca8888be9196a177cf11c83e76909c6ffe7d7dce0005f4cc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 157, 5737085531552554016, 25198, 3305, 1799499542178, '\x970093000300d381af61fc56efcc82ceca8888be9196a177cf11c83e76909c6ffe7e7ece0005f4e4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 158, 1651885994363309651, 25256, 3311, 1799499542184, '\x970093000300cf4f9e38e502391c20ceca8888be9196a177cf11c83e76909c6ffe7f7fce0005f4eb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 159, -7787122255654455664, 25316, 3326, 1799499542199, '\x970093000300cf16ecad8f4f77ce53ceca8888be9196a177cf11c83e76909c6ffecc80cc80ce0005f4f9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 160, 2061649215094148581, 25376, 3340, 1799499542213, '\x970093000300d393ee9591012d7690ceca8888be9196a177cf11c83e76909c6ffecc81cc81ce0005f508919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 161, 2737974130495826809, 25436, 3354, 1799499542227, '\x970093000300cf1c9c7309bd264de5ceca8888be9196a177cf11c83e76909c6ffecc82cc82ce0005f514919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 168, -5176746468216395502, 25905, 4416, 1799499543289, '\x970093000300cf225be3d97c769d7fced8d5bfbd9196a177cf11c83e76909c6ffecc89cc89ce0005f93c919602c40a74686972642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 169, -6648490321440303130, 26035, 4423, 1799499543296, '\x970093000300d3b8288083c5b42912ce86ec4bef9196a177cf11c83e76909c6ffecc8acc8ace0005f94191950b9195c40c74686972642f636f6c6f75720000c405677265656ec0929c01c40b74686972642f656d707479c4000000c2c200c2c2c2009c01c40b74686972642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 170, -5354752126574405465, 26118, 4427, 1799499543300, '\x970093000300d3a3bbd14721ed97e6ce0776978f9196a177cf11c83e76909c6ffecc8bcc8bce0005f946919c01c40e74686972642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 171, 3222869883105034230, 26170, 4432, 1799499543305, '\x970093000300d3b5b0194fc343d8a7cea66331b09196a177cf11c83e76909c6ffecc8ccc8cce0005f94c91940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 172, -7214993295126638794, 26329, 4436, 1799499543309, '\x970093000300cf2cb9ef154bc7bff6cea66331b09196a177cf11c83e76909c6ffecc8dcc8dce0005f950919c01c41b71756f726174652f6c6f636b732f74686972642532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e333038363735332c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 173, -4624090040945451999, 26607, 4443, 1799499543316, '\x970093000300d39bdf31d32326cf36cedf28e19f9196a177cf11c83e76909c6ffecc8ecc8ece0005f95591950b9195c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f303030303030303030303030303034620400cf0ce7083e6d13de50c0919c01c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f30303030303030303030303030303462c4677b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e333038363735332c227065726d697473223a312c2276616c7565223a226148523063446f764c33526f61584a6b4f6a67774d44413d227dcf0ce7083e6d13de5000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 174, -6470703453418827975, 26771, 4456, 1799499543329, '\x970093000300d3bfd3ee9b74065c21ce1739d2159196a177cf11c83e76909c6ffecc8fcc8fce0005f95f919c01c42071756f726174652f6c6f636b732f746869726425323073656d6170686f72652fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e333233313231352c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 175, -3741651456175090795, 26948, 4469, 1799499543342, '\x970093000300d3a633717e0c13cf39ce03d2b3289196a177cf11c83e76909c6ffecc90cc90ce0005f96d919c01c42471756f726174652f6c6f636b732f74686972642532307368617265642532306c6f636b2fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e333337353439322c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 176, 5451826383424190033, 27139, 4488, 1799499543361, '\x970093000300d3cc12fbd3215c5395ce9a7dee409196a177cf11c83e76909c6ffecc91cc91ce0005f97d91950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a227468697264227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 177, 4399816967875851672, 27324, 4505, 1799499543378, '\x970093000300cf4ba8c735f119f651ceda2e6fd99196a177cf11c83e76909c6ffecc92cc92ce0005f98e91950b90919c01c42471756f726174652f7374617475732f74686972642532306f7574626f782f6f7574626f78c44b7b2274797065223a226f7574626f78222c226e616d65223a227468697264206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 178, 2698508885068200856, 27522, 4512, 1799499543385, '\x970093000300cf3d0f4a3896f9f598cee930b45a9196a177cf11c83e76909c6ffecc93cc93ce0005f99c91950b90919c01c42871756f726174652f7374617475732f746869726425323064617461626173652f696e2d646f756274c4547b2274797065223a22696e2d646f756274222c226e616d65223a227468697264206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 179, -4648930522208213955, 27665, 4527, 1799499543400, '\x970093000300cf257307889db9bb98ce1a465af09196a177cf390a7d4d2f1834590101ce0005f9ab9291049c01c44371756f726174652f6a6f62732f74686972642532306a6f622f776f726b6572732f376266373539373834326264653239352f366335386466633433663331626234612fc40e22636c69656e743a31303535352200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 180, 8424499941574483177, 29062, 4539, 1799499543412, '\x970093000300d3bf7bae52364ee43dce5a656d989196a177cf390a7d4d2f1834590303ce0005f9b691950b9495c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935020000c095c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935020000c095c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935c5012f7b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c4d57b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130313839322c2273747265616b5f7374617274223a313739393439393534332e343130313839327d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935c4f57b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c49e7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131337d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 181, -129674964693614986, 29228, 4547, 1799499543420, '\x970093000300cf74e9d60fdbd89ce9ce390bc7139196a177cf390a7d4d2f1834590404ce0005f9be919c01c41d71756f726174652f6c6f636b732f74686972642532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e343137373037342c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 182, -4643130809237529151, 29558, 4555, 1799499543428, '\x970093000300d3fe334d4e812cfe76ce90a0508a9196a177cf390a7d4d2f1834590505ce0005f9c891950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020053c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4b97b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131332c2261646d6974746564223a3930373933303537383430333431327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 183, -5970134051056290763, 29933, 4582, 1799499543455, '\x970093000300d3bf9049211db99dc1ceb9b46c319196a177cf390a7d4d2f1834590606ce0005f9e2929c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302fc4697b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e343534323032322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236633538646663343366333162623461227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312fc4697b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e343534333037332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236633538646663343366333162623461227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 184, -8508677836741422285, 30680, 4597, 1799499543470, '\x970093000300d3ad25d2b631537435ce3cca52cd9196a177cf390a7d4d2f1834590808ce0005f9f092950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131332c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333431347d2c2261646d6974746564223a3930373933303537383430333431327d0000c2c200c2c2c20090cf0ce7083e6d13de3a950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131332c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333431357d2c2261646d6974746564223a3930373933303537383430333431327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 185, -6981479099432121646, 31012, 4607, 1799499543480, '\x970093000300d389eb1a96a0c9d333cec8b3fa529196a177cf390a7d4d2f1834590a0ace0005f9f991950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f303030303030303030303030303035360400cf0ce7083e6d13de56c0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f30303030303030303030303030303536c47d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e343534323032322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236633538646663343366333162623461222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de5600c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 186, -6937873927811231551, 31344, 4611, 1799499543484, '\x970093000300d39f1ccdbf9f88cad2ce3e0c0edb9196a177cf390a7d4d2f1834590b0ace0005f9fb91950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f303030303030303030303030303035370400cf0ce7083e6d13de57c0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f30303030303030303030303030303537c47d7b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e343534333037332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236633538646663343366333162623461222c226861735f72657475726e6564223a747275657d7dcf0ce7083e6d13de5700c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 187, 4073445459577569302, 32071, 4615, 1799499543488, '\x970093000300d39fb7b86bcc5e10c1ce2b4602519196a177cf390a7d4d2f1834590c0bce0005fa0191950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020058c0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f30c501117b226964223a227468697264207368617264732f7368617264732d322f302f323032372d30312d30395431323a35393a30332e3437365a222c227363686564756c6564223a22323032372d30312d30395431323a35393a30332e3437363530355a222c2273746172746564223a22323032372d30312d30395431323a35393a30332e3437363530355a222c22656e646564223a22323032372d30312d30395431323a35393a30332e3437363933385a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131332c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333431347d2c2261646d6974746564223a3930373933303537383430333431327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 188, -1686991745775544318, 32523, 4668, 1799499543541, '\x970093000300cf3887c9103e0c8016ce378eded39196a177cf11c83e76909c6ffecc94cc94ce0005fa3791950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020053c0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501367b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130313839322c2273747265616b5f7374617274223a313739393439393534332e343130313839322c2272756e73223a5b7b227363686564756c6564223a313739393439393534332e302c2274726967676572223a226d616e75616c2d3437393061323636227d5d2c226c6173745f74726967676572223a226d616e75616c2d3437393061323636227d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 189, 2821637293020420761, 32677, 4679, 1799499543552, '\x970093000300d3e89699f1fe085802ce80ccbca09196a177cf390a7d4d2f1834590d0dce0005fa3e919c01c41a71756f726174652f6c6f636b732f74686972642532306a6f622fc4447b22686f7374223a22636c69656e74222c22706964223a31303535352c2273696e6365223a313739393439393534332e353435383339332c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 190, 2788437362296379989, 33300, 4698, 1799499543571, '\x970093000300cf2728782b177a1a99ce64622fa59196a177cf390a7d4d2f1834590e0ece0005fa5591950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005cc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501e37b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130313839322c2273747265616b5f7374617274223a313739393439393534332e343130313839322c2272756e73223a5b7b227363686564756c6564223a313739393439393534332e302c2274726967676572223a226d616e75616c2d3437393061323636222c2273746172746564223a313739393439393534332e353633373631352c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930373933303537383430333432312c22776f726b6572223a22636c69656e743a3130353535222c2273746172746564223a313739393439393534332e353633373631357d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3437393061323636222c226f776e6572223a2236633538646663343366333162623461222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 191, 275726935689705305, 34066, 4712, 1799499543585, '\x970093000300cf26b28501da1a5a55ce0f994df39196a177cf390a7d4d2f1834590f0fce0005fa6491950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005ec0929c01c41a71756f726174652f72756e732f74686972642532306a6f622f30c4ef7b226964223a227468697264206a6f622f323032372d30312d30395431323a35393a30335a2f6d616e75616c2d3437393061323636222c227363686564756c6564223a22323032372d30312d30395431323a35393a30335a222c2273746172746564223a22323032372d30312d30395431323a35393a30332e3536333736315a222c22656e646564223a22323032372d30312d30395431323a35393a30332e3537393839395a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c5015a7b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130313839322c2273747265616b5f7374617274223a313739393439393534332e343130313839322c226c6173745f74726967676572223a226d616e75616c2d3437393061323636222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393534332e302c226f776e6572223a2236633538646663343366333162623461222c226c6173745f656e646564223a313739393439393534332e353739383939337d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 192, -984091579167924080, 34121, 4718, 1799499543591, '\x970093000300cf03d3942fe8cab759cea2877ad69196a177cf390a7d4d2f1834591010ce0005fa6a919327cf0ce7083e6d13de58c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 193, 2652973870708716576, 34220, 4858, 1799499543731, '\x970093000300d3f257cdec353e2090ced46d86419296a177cf390a7d4d2f1834591111ce0005faf4919327cf0ce7083e6d13de54c296a177cf390a7d4d2f1834591211ce0005faf5929327cf0ce7083e6d13de56c29327cf0ce7083e6d13de57c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 194, -6621333615774612001, 34275, 5166, 1799499544039, '\x970093000300cf24d141ade9fc7420ced6485db59196a177cf390a7d4d2f1834591411ce0005faf9919327cf0ce7083e6d13de55c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 195, 1561257566138118424, 35002, 5569, 1799499544442, '\x970093000300d3a41c4c286466c5dfce79e007c39196a177cf390a7d4d2f1834591515ce0005fdbc91950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f737461746502005bc0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f31c501117b226964223a227468697264207368617264732f7368617264732d322f312f323032372d30312d30395431323a35393a30332e3437385a222c227363686564756c6564223a22323032372d30312d30395431323a35393a30332e3437383832335a222c2273746172746564223a22323032372d30312d30395431323a35393a30332e3437383832335a222c22656e646564223a22323032372d30312d30395431323a35393a30332e3437393030355a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3130353535222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130323131332c2273747265616b5f7374617274223a313739393439393534332e343130323131332c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3932393732303931323238363330393934362c22746f6b656e223a3930373933303537383430333431347d2c2261646d6974746564223a3930373933303537383430333431327d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 196, -5745515041688712555, 35043, 5647, 1799499544520, '\x970093000300cf15aab37c088db118ce0522f05a9196a177cf390a7d4d2f1834591616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 197, 1936495203174513668, 35548, 5664, 1799499544537, '\x970093000300d3b043d482b87b0a95ce0522f05a9196a177cf11c83e76909c6ffecc95cc95ce0005fe1991950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005fc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c5016b7b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393439393534332e343130313839322c2273747265616b5f7374617274223a313739393439393534332e343130313839322c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3437393061323636222c227265636f72646564223a312c226c6173745f73756363657373223a313739393439393534332e302c226f776e6572223a2236633538646663343366333162623461222c226c6173745f656e646564223a313739393439393534332e353739383939337d0000c2c200c2c2c20090cf0ce7083e6d13de3a0001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 198, -1869568575569741074, 35737, 6736, 1799499545609, '\x970093000300cf1adfd0209676fc04ce5f3839fc9196a177cf11c83e76909c6ffecc96cc96ce0006024b9c9308cf0ce7083e6d13de53c29308cf0ce7083e6d13de52c29308cf0ce7083e6d13de51c29308cf0ce7083e6d13de50c29308cf0ce7083e6d13de49c29308cf0ce7083e6d13de48c29308cf0ce7083e6d13de47c29308cf0ce7083e6d13de46c29308cf0ce7083e6d13de3fc29308cf0ce7083e6d13de3ec29308cf0ce7083e6d13de3dc29308cf0ce7083e6d13de3cc20001', false);
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 821059237063917416, 0, '\x78019b7c9ee739879df1ae576be18c3b0cc20c407084012e02674c06499c63021267853bce313830301c629cd08050380100118c1f3f');
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 821059237063917416, 1, '\x78019b3e01020014800488');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 788202340048542864, 0, '\x78019b7cbed8cae194fa74dba2f33ccf39ec7285ef59dd6110b6513acb1472ce423ef0d9110698b80b8c6135d9868181e11c1390382bdc7b8ec18181e110e38406b842ab090084891f1e');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 788202340048542864, 1, '\x7801014100beff97909090909292cf00f2e3d7f7c7447c94cd01c11780a092cf11c83e76909c6ffe94cd02542c812c9d02c222cf0ce7083e6d13de3a00009090c2000000c2a0909068a11eed');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 788202340048542864, 2, '\x7801cd565d6f2335146d2b75bfdaa5ac7858891528b540204833f67c6602bb08a94848b080d03e15a1c833e324d34cc683ed69b744f31f50a4883f343cf30710af3cf2c4335ccf74d20f92b6bb5a09d2876aec6bfbf8dc73cff5cfbfad3d98955b8358486504278ac979b9b1f6f7e6e6fadaacdcae87439ef05ccccbcda1602c5ddfd880a9d3156c92a99379b956c7bf56c7b3e7592ce274082b12aa98b8756bfdd7ed3fee3c99bcf1fb47b3f2bd1f722e60d8180a9e67d238e662cc8434f0c55f302f5f9fa2944e18eaa16a5f546c6d2d36fa6456bedd6c74c803695421ef9a183e0ca960fff92feb87173768c11c6aa3880de23456314f516f8ac6711ac109321cb1284f18cc8742cf20dcb25a04fe3e8021f5230c7c960b9e31e31b2a62096354297d7b897add360a6838e683411fbe4807b7d1610cb3427fe20e2eda68c8520697aece2470442e241710ebf9beedfb8ee577b0472cd7b3da482ac1e8b80f77106a79442cfb19cd2503dc4ae4ac8d122a555f89783864b0299ad034a7c91ec17634f0221bb00a167211e9057078152df3306452c33d07a18df831e0842d0666c04c2708888ba9635a7a8f6a194beb5dce1611df25c42d76d026a8c25c9992234831dc5e1ad46284047e147a91434884214dc61465820f059dc0c997e7e1e4113f13c1ff2787135ee905a493671917aa13f24906290ee22456279d9a72402fa17642d6077d856399c315890919774c176402993ca620c574887a039a48c8e5808b0928e7bc6020102613ad312da862674717e7ee52aee5888a482e2ae0f6a50aa8a701d5f22200200953207f902855e1a89f677020dca1da15f5cc1b4bd977cc6ba45c459c0913c2137ac273d0fc146a800bd68f41afbee97b26f68969765d0b43b5b8508d7ccca0427decf91676bcae8d2dcb76011a8d26baeef4b20b7376b1b3abe5e95c45d96a85967fbd2a81be04bfffb5cc3e6c384b38c86f61b3faebb2657bf37238856a9590431426314b150829d36924d8711c10449c86e0e70bcfe9767c1b13e283ed654c40f2b421b5d1114d726dfbf4f36f71b8cf8fbe340fb230fd0a7f7d383c7ebaffe96354dcbeb3d1b4948f67255e8e51b209cd46a0a4cb40fd79b9ffe2405d075ba0be0550b3b87b77d18f1ecf4a7b050aa81d1641675a46199d974f5f1c894f5c024de70c09b13dbb6bb9b657dcbbb780f46456bed940123958eff91689e7e59f53a453533757edab86894d6f0f933dec3f2366cfe9f61cffc0f87737697aa55ebc6c89363dddbd74212e0be890aeeb5add03883bed27cba3aacea2a3ce5a2d88a37e2fc0ceb5c26a694110580738b0964dc453ddc74f1b62d3268b478fb46dbeb5949253dbd4dde8c1055a1a3fad0c70cf34f032923ac4f234ce6b88d16190b82af26a7e167157f263f9c4765f9e1f7866c8eaa553ddb1857b2d3562ad419e86fa9dd2124ce52205f68a870faf258e5c4b1c59419c7f33e27c87e09b10d7c45d499c4d2cebd511475612b7bbab897bbf519c7e96e66765185145032a9911a77b11cf03352f9f4d913ac9b4869b3150d5f93770ab5904e321cfc160b55ff22462da744d8c3be0b2710436fa1da2690beafbfbe2fe7d8de29d1528a06c02fedca8ffcdcb2f1608ea91cbe72f46f56b24e1f06e81c6dd9c4feaf32346b5e517dbdbeb6b3f55bf7f00a070e117');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 788202340048542864, 3, '\x78019b3e61eab4f33ccf39ec7285ef599f63558b610011da87171c820bdbc0855d90856de1c25ec8c27670615f64617bb8b03f50780208000040c2330a');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 788202340048542864, 4, '\x7801ed574d6f1b45188e93404a1be234699b26a1251951016513efeca7d7aa101f851b1212a70a216bbd3bb6b7b677cccc2c6d08fb1f22452b6efc0f6e1c9633276e880b07fe0327deb1bd4ebc8ded3851a5a8aa738867fdceecccfb3eeff33cf3f3d1d15f731f1ea7cbf5807151f2689b46acf05beec17c922e30e2170a85b9e3f47a3fb44143b20081a7868b49bac8290d171664dc8d7e1ce974c5c11b103818d70e04e172bc32f8fd79376041d878131e7df47d44992b48a94dbd162ff5021e68aa1c95d4d18fbd3463fcb5247d7c889a940b54415e3b20a1400aea063eaa60d5344d05f120f4088c6cc7311cc7d4cbfb8ea162ece810465827101c7e8c97960a7f2cff7bede3cefadf8f8e53f5ec1d73d271bb4dca487edbce5bb06d63cca4a60b491e735ef73a4c7c3f9bd86034eaf2d233ca5a84f1fc4b6a3720f6bd2c960b574427c9a491a8d1e7a5febf6508fc604ca0ef0ab7e672520ac23d9f4635f136047f93053fa5b593356130dc8bab138c6b8eefd9be89b1af96ea5a8d6866ad862dd53535ddc8ef96acc0badad8757f80030634e4a5fcc24598767fec34796a2243cc334338e4dae7a5898bef4e9a395c7f2f8b1ac5ece005a3a0c5ea2aec68faba3793f4974314ba1d8023ea75c14e7f3d40ac4fea4118084809aa1ca25610028025741b6d22e099823c5778cd6ad445151530dd3b27aa68b1821a2424d05dbd9918e222c6293b8577675fb5b1ee981a4c138cb8ad2a1c9241bb0c3b621811178bb2c51f4d3afb03edcbfedbf734f8aae6ca8eb53548c50c0be0fc02fafab972792b497fbdd2b95490eb03b90802857454dbd155d32e1baaae1b465cbc397fd934df4ed26036de73f6313655db024a3ce13d058554001c0f519f742430738d8de2786d6d488e9f5db2ba7792b479817de3b233fbb6d7d787dbfefc38bd97a19a45403b9908650dbd712ed46d24e97f571c756df700444056940b50aaaa544247736c4d75b0a6952d5d051db41424688b00d78c42d3023e9900db5b0b00db29e47c3749ffcca50874642cc3794de2476d22098e49ee43ea8ebe83e1ef213c123fc2832f2246bba4f4b5cb020ecf5c6829f01e20da6505d55caf45ebf5aa94f07de0c5a7b2e1981caafbeab9b9d1b2c10b4ce446881870e3c30c45a3ba20a532270ace26406a4ab2b692df0bd6ab982d05c92e43956f018683124b47967930501ca82e0b1a0d0252853a6e18b9ed3dac1a7eddf60d147fa7a0b6cb45754248f1aee4d0adac1c234dddabc6f6f4f46f43faff799dfe7cfa6533804390ca75aa62b86c597ad938dd81603706ed28f9e62c4631a1b386cad2b7e77d5f0e9d3ce125f13910a020fa0c9ccf598aa5a080579ba40d07102c2271714b12d70cadfbceccb70a5057db2e637df456b1b93954a0c72fc765df4bd295c1bd6790d89595e13b3f9949ac5ff472f79334be80585fc46428a8e9f22a232262a1045eaf6ef1daedf9ec567659e3f16e92fe7481b35cc0789c7d94f53bc3a3801999ed7ab193a45fcdba77b09c167c4eb9260d1bb651d62dc38e57578718f9748a33c2bbc0a3d3ef36bb40a54b392abd5a971b9024e251e6f7684deacbcbf3491b8b403753a41f41c29ee412f64a18a5a9d2fd422140e879e479844b1b37621126307ccf1f90b05fce9349d8b130b6e2e2f6e2dc117cfe071b4b0810');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 988428338322406242, 0, '\x78019b7c5e29e4e8958d6c850ee7799e73d8e50adfb3bac3205ce17296f3c3b9531d1dfb8e30c0c4fd600cabc9150c0c0ce79880c459e1be730c0e0c0c87182734c0155a4d00001fc821c3');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 988428338322406242, 1, '\x78019b3e0108264f3acff0e9f1f5efc75d6aa69c653c28deb060d279c52e211ebf9955e7a69ce58c070b089eb02b9b3027ff1f50e0436463e45ca6432ee7799e73d8e50adfb362609830e1100303c3a10513260000e0da2766');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 988428338322406242, 2, '\x7801d5595b6fdc44144e22a5a56d4ab83c54a2023643abde36eb19df672145282914d11684ca034128f2dab31b275e7bf1a56988fc1fd04a2bfe9079e60f205e798417788533f6dabbebdad92414b56c1e22cf9c9939f39defdcec1f7f5940c3e452d7f68350e81c862c18254b0b7f2f2f2f2e0c93956cd8f41c2ff247c972cf67cc5d5c5a82a9f10ad61f8487a36421937f3593674f07b66fbb3d58e11821f3cf9d5bfc79e5b757eef6dffcf5fd6172e3bbc8f36158e8f95e34088403cfdf677e20e0d95f6794bc76845ca3cf501ba5fba2f8d2a562a30f4fba91688d92d78b8d02667aae85e2f5f562a74f87c93bb94a7b5e2710d2c3ae8b181e8420044d473f2dee153ba4b30d98434d64b1aeeddaa1edb9a87d84f66dd8b98d0273975991c360def4f90cc20da941e0ef360c85dfc3c0bdc8f7064cf8c2f0ed00c68c30e43806a8ad3751c730f7bd6e77079e480b37d19e0db33e7fc42d1c37518fb90ce04bcf247044e4079e0fb21aa532a58a445b582392aa494d14843e33f677e00e7e582d61073b03230a18e81dfa116b22c708c29dd0b77b3d069ba2bee14686b34eb06c75354b065d7d00d0b7f802383c950e22d3640157774a8526f20e404fd8a22b7698a8743a44c586224a7c8f741973b35d268b08550951e355b40cfc126b4df204c802b70f0443628474a8656a96428885c14cc2111af85ecf37fa7072791e4edef526747a796cd8f752be0075a2c1c0f3c396e9f50760e28eedd8e1612b831cb40fc00b4db603fc32f78308ae4844b0b822aa4013b0e4810154747ba8dd359c006cd9f5fc3e30679a302008930ee7182754bcbacadd7cad12eb60d7f0ada0f080f3250fc8a641ab6a2700451c1602fd81a24668eeee44033810ee90ee8adae289a94c15710e955389093141dc310ebd08387f043ee0f96cc706be52916a22a644147555c2e02d2a78a3b7cfc04329d6a884154d97b124c92aa866587dee777cd9cc9c1cafae717a2ac74156cfd0e4cfe745d033e0fba269f6ee0c6659242e8559a7205936fdf2f86839cecab8a5c99282b15647ce698913c659aa6b589189024e33a1736d9c95d3fc90c7d98ea677b00e61965153d729813daae22c5fa46b22a1624cb63893a57aab143cc6a6a6ebb84b3bb4232b46d780488ba7895c9e87b3c791f66533e38bf3014278a845d5689762edb9b21bfcf7c176cc5605d8565d364c094cb8f92f43adce0b9a9a50abe931d9e404558f85ac9ea3c95fcf8da2ffab609b11ed4e8e9ae341ae2f6a5afe54aeb4b551d23b02870d206122d3b1991b82030f78ce245851146084ed9a508617059edea2322684428d39603e644a5efd35d113c38978b56edcff129b5bde9307e2f6c0741fe1cff77a070fb73eda40f1f95796f24ee0836182ab750c58df18ec42da2e2b4a47c9d6e91555152c41aa2f1415e30b178ae27f6398c8355a40a1c22cc84f559019a3e4e1e935a1442550e14f3421b226eb922a6bf1c58b854a7787497356a5225556a8220228a7b31e38b22a294424d3a054594f7ae47c2dd2687bcb93c17a0728be75bbb0dec7c384d42859673e113abacd5381c6359501b219cce23b770aa83e992ac4329e1750f18859673ed13cadf9b8268a88b10cd9beca7ccd66a1d3fd61f2568e8c1f419b32dd4ee251f2fb11e29e95b5b4bcbe11442c6aeb98ac63fa98886d456f2b745b78b6f3cafb4abeb86a09f86cdae9f1a2b54aa045745595f46d901bf75ed5526917c6a5266d29b023ebd261e72c4064910184a0cc866e857bbde5b9bce71d378f794b195fbdcaf3dedb95908cd31eefdca0459f8225cf8769b3b02e0ab80aa4169134aee71c60b818902895e49d703d3e85dcb1f84894c8ead9f181963c48df0aa4776ce07623dc658d6ee49abca76ff82c8c7c17748caf5c990b1c990b1ca9018e9e0c38aa107c12e072b963819389243d3fe0482d706b6b1cb8ab338c2be2027738f0c23fc6749bd4a765a0681b93c20da70af363d8962ee184aca31917686199ea8ac851ad412b934a8bf4b3d3acec861b1b1c94e245571a990a50a6fcf08d5960e63a22288b5b5455e6f02917534826790c42e97663b97a84b8942a49e4ec089dd811757d3e74dc13e740f78c2b6676c699838d5f1a56c4ee5c4ca5c7bb6249ae1e3aa020269a941ae26c31be045dbd2b6e6e72e86ee6aec8dfa646938c6819a1d1310226d8eebae5459d70943c3e42e1e180a7937c0cfc64fa2570235f04e3a61741a9ca2b4fcfb1182f5f2145b7a05eb52d2848bf4186db809cf26d7cf932d7e25a8d1690c13ade5321fb374a3e2b34c846cae717a3fc259ae3c1eb366882f2f34976bec50c3024895756f8c1b74a07176e975f65eafe5f15a73f7bff71acca579d020041e07a5cafd3a384c0834287e2ae630b8c3528864f0041abc58f5ec9564e7d60b871838f5f1e8fcf7e6178ef1affc290afc93f31642b56c72bcadf186ede2c2ab07b3fa4bf7f005951c89f');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 988428338322406242, 3, '\x78019b3e61d6b4f33ccf39ec7285ef599f63558b610011da87171c820bdbc0855d90856de1c25ec8c27670615f64617bb8b03fb2b02b4c38e92ab2b01b5cf831b2b03b5cf83db2b0075cf82bb2b0275cf8175078020800001a2f651d');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 988428338322406242, 4, '\x7801ed5a4d73db44186e9ad094368ddba4dfa16daa36b4691d7b57df7293d236a507a00c035c1886c948d63a56e3484192694bd07fe84c46c3097e07dc3888332738315c6086df0027deb525c59665d972264c2653f7d06afdee6af7fd78de671ff7db57af7e3ff2f14e3055336cc72d57ad86d5b4c77e4a0c1cf583719be8636363477682136dd375cb24e360d8f138e107138e6599e3e3d4ee64db8e6c6eb92fdf00c3f0597be912873e4f87dfbfd8326cc35c3f064377bf6c5ab6ea9272c3aa6e38e596c1028be85319757fa4c99cf6c7fde0f13653b71c97a930d586414c9729325b86ce54301204a1c838865925f024290aaf28022797141e61ac706046ec4dc375e04b6f7272ec97a9bf8fdfdf9cfd63792740e93b76c8a6ba55b76c92dcb6f2266c9bef33a9ae8293fb9c573d01136f4513d76dabb9e5949f5bf606b19de44bb493607b33b2755cd56dee3ad36aba9af5a2dcfe6b0a0c6ff731d45557d55487940d7349b79a9a7b0a8c3f898c9f59daee9af010ef45e508c69aa257255dc05847e51aab1156d0342c225560393eb95b320debb27dd7fd0a0e6858a6534e2e5c806957fb4ea3a726d444483571c0d7ba53ce5cfc7ad6cc78fda5c8aa3b67c31774272d46a7614783d73de307df6f33a6ba09e9c8b4aa60bebd1e64ac4e6a8669b8e012a6b2cd6c182624304dddf5067161acc85455b75a5f6b6e31150439dd3a275361bd22b34e4c02d5d59a89c1ae693b96dd91ef4a094998530416a6b9365137d6e09036944b5c11b1855728d0125fce3afb02fba4fdf62516fe891261c7ec0cb822c70238b900373b942fcffac18f07da974546d5015c5c02815490a4704890641e711ccf7b853347f7eae6737e60e4c33da584b1802411207117f78a8c69b9908edb4c1b746862260a9bf1bc9999181c1fed31bae7fda03ec2beb1ace4dff6ec6cbcedd59de04a94d5761360276a4251415f182aeb2ef8c1bf073ceb1aea4b680234a28e0b9d6a8d764285552416299865659143d007c522e35a1b04b0a63b3545c0938cb43d3b0e693b009c2ffac1af0917411fe98b70d53ad19b0d4201cea6d8c7a0796e1ec39f3b30e47e0d03ef366d6b8b943f526dc38131154a0ab807346db9c8686a75c3aad5d6680b2f012e3ea30567d34754424363a3280117c8c446b008b1f14e9445dd7d81b6ca4453502e414a0d70d665ffe731f1307aabc8d02a632a9f431a8621a68c2ce260d07120bab6b1be4ea055319baad9541b4b18f17a4dd279c6fba2c83454c75dcb30295ca4187a390a475751b7a23137d8fd73e0fe3f5fbb3fe97e5a0cc01068e7ea881896459193f9ce0a04ba119623c59b344411a0b2e2ced2a6e76d5e0e959cf1126f880c2832d673603e691dabc818ce5a9d34e000aedd245ee13205ae1ca5fb56ee5b057457499231d77dabb87429ee408ff787655ff183e9f0de133a767a3a7ee7835ccdba97cb5df5036f84663d0ac9283275d559b389dbb44d9a78adb87933e78e46b7b2bd128f6b7ef0cd0867198178a41f65f67c7c142023f9ae17f37ef034efde81728af0e9604d2ce6255ee6445ef24e9f8e73e4e1006684af038e0ebedb5c07289d4c40e9c1badc404b2255cbd65bb046fbcbfef1a40b130037035a3f030efb2ce1b043419406b6ee9e4040a3779ad52a71288deba2081908dfe207c46c8773771256448c45af30474370ca81889b7aa87fdd8044ee1eb9d916c06edc68095ba13155c016c0f464c7f3dba104b6b0402da7c26f5a1ad82d308d065a22181d284416a10a761bc68a11556933c7b645ba2cc42a8b7927dcc9dbb17854123901b3b81322b0b7b81823c3939d00f7d9733f218cd5eec2c6636d2671528a07fd9430b65a8499c32961acbe04b60bd1dea866034a58ecd02e29ac04968bfd2c7bb4b032587f1a59433576ac4a39652ccc55255946354553345e506b6a5993640dc9a08511a52acb4a52d4e0108285b9fe0bc782154aac8c61deb5fef3e8d109b511d36dc2db6de6f24ce6d4f80da5c82c25a820b9755f7e3896854d0db132e707dfc520d88ee0ffa08941ee4b3c2708c05fd3af7db1818731adf895ccc3674b6220f8802ff2acd0933e82309c37453ff8e1207bb3afb820c91ee6e87d2e8f9b927c95e3a5bce212c459e6144eeac2c0144d2c59dfa089f17c0c941f7434fbd63d3486a2485d92878b9fec07ff1cecf8ed8535c95491e9a32ed10410e9256d10d8297ef05bd24507963685308290340068c06204a4e9c5894a5e55b85d008288618799aa704a0508425c014f7b7ee48b4b80f6cd4473d0ee41390c0af432f063e950463a5b1be35b42668ff0a5c81212782c646863bb2658a1583a1735ad6e4c6a0564658808ac4004fe7a1d81489d8cdd9ba25cd1a0f18a2cb0bb8a18bdcb0c94c76428bba1e5b1dd9764c8631dbb8c2e4f3da59b94c7f03245dec4aff499057cdf0f5673091274ef400a85ae46ebddbb1723c887fb44bcdfe9d1c7108a5ffade5e09c783bca2d2c884235d54e2a55854021292873cf5f68e8779c5bed17b47fa61844a7c18e82739ef1b8ff24a64b4374b88c752e7efa11d1219cbc669f2fe207e8757014e87b8edac02a21e4b22eafeab64f4a8c35d777aa499d135b2416c4fa602cd2012f0181c063f2185ff6522bc1f1e0abad74f25ebc0ef845c99a692b5c94206d0a7a96474922cb158613dbc3271e4157cfe03caf720e0');
+ALTER TABLE ONLY quorate.quorate_head
+    ADD CONSTRAINT quorate_head_pkey PRIMARY KEY (store);
+ALTER TABLE ONLY quorate.quorate_log
+    ADD CONSTRAINT quorate_log_pkey PRIMARY KEY (store, slot);
+ALTER TABLE ONLY quorate.quorate_snapshot
+    ADD CONSTRAINT quorate_snapshot_pkey PRIMARY KEY (store, slot, writer, part);
