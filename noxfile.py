@@ -194,6 +194,10 @@ NIGHTLY = {
             f" {PACKAGE} {FIRST_HOUR} {UPGRADES}",
         ),
     ),
+    "starved": Part(
+        'a test that waits, or a timeout. ARGS: the tier and its runs; "rest 1" takes an hour',
+        campaign("starved [quick 3]"),
+    ),
     "conformance": Part("a recipe or a transport", pytest(CONFORMANCE)),
     "guards": Part("a guard of the service", pytest(GUARDS), campaign("guards")),
     "seeds": Part("replication with Paxos", campaign("many_seeds paxos")),
