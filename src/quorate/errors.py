@@ -19,6 +19,15 @@ class InvalidValue(UsageError, ValueError):
 
 
 @exported_by("quorate")
+class KeyReused(InvalidValue):
+    """An idempotency key belongs to a call with other arguments, or of another function.
+
+    That first call has taken effect, and this one has changed nothing. A web service answers with
+    status 422.
+    """
+
+
+@exported_by("quorate")
 class InvalidType(UsageError, TypeError):
     """An argument has the wrong type, or a required argument is missing."""
 

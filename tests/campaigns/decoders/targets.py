@@ -24,9 +24,9 @@ from quorate.admin.objects import object_export, object_import
 from quorate.admin.objects.object_export import MachineExport, ObjectExport, encode_export
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
 from quorate.recipes.codec import Codec, KeyCodec
+from quorate.recipes.codec.argument_digest import Digest
 from quorate.recipes.codec.schema import Schema
 from quorate.recipes.objects.calls import idempotency
-from quorate.recipes.objects.calls.argument_digest import Digest
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit import transactions as records
 from quorate.recipes.objects.commit.deltas import Delta, apply_delta, delta_between
@@ -209,7 +209,7 @@ def _read_manifest(data: bytes) -> None:
 def _read_result(data: bytes) -> None:
     first = idempotency.decode_record("key", data)
     command = cast("Any", SimpleNamespace(name="add"))
-    result = idempotency._first_result("key", command, Digest(1, (1,)), first)
+    result = idempotency._first_result("key", command, Digest((1,)), first)
     outcomes.decode_result(Codec(Any, "the result"), result)
 
 

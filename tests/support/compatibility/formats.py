@@ -225,6 +225,10 @@ def enumerations() -> dict[str, Any]:
     return dict(sorted(members.items()))
 
 
+_DIGEST_OF_0_2_0 = 411_993_554_290
+"""No release after 0.3.0 computes this digest, but each must find the row that has it."""
+
+
 def derived_values() -> dict[str, Any]:
     """Names, hashes and proofs at which all versions must arrive."""
     config = PBFT.of(SENDER, KEYS[SENDER])
@@ -236,6 +240,7 @@ def derived_values() -> dict[str, Any]:
     batch = (Authenticated("client", operation, ()),)
     transaction = TransactionId(255, "1a", 7)
     job = JobRepository(mock.Mock(), "a job")
+    call = KeyedCall.of("order 7", Shop.stock, (TEA,), {})
     values = {
         "hash of a token": hash_token(ROOT_TOKEN),
         "fencing token": fencing_token(1 << 59, 7),
@@ -265,7 +270,8 @@ def derived_values() -> dict[str, Any]:
         "lock of a shard": shard_locks.lock_name("a job", 3, 16),
         "permits of a shared lock": SHARED,
         "fences of a shard": _fences_of_a_shard(),
-        "id of a call with a key": KeyedCall.of("order 7", Shop.stock, (TEA,), {}).id,
+        "id of a call with a key": call._id(0, _DIGEST_OF_0_2_0),
+        "ids of a call with a key": call.ids,
         "fields of idempotency keys": [idempotency.INDEX_FIELD, idempotency.NOTICE_FIELD],
         "expiry of the default table of keys": [
             idempotency.DEFAULT_PERIOD_S,

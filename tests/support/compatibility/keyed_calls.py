@@ -27,7 +27,7 @@ CENTURY_S = 100 * 365 * 86_400
 @dataclass
 class Order:
     item: str
-    id: UUID = field(default_factory=uuid4)
+    id: UUID = field(default_factory=uuid4, compare=False)
 
 
 class Model(pydantic.BaseModel):

@@ -9,8 +9,8 @@ import pytest
 
 import quorate
 from quorate.errors import BadMessage
+from quorate.recipes.codec.argument_digest import Digest
 from quorate.recipes.objects.calls import idempotency
-from quorate.recipes.objects.calls.argument_digest import Digest
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import ObjectTransaction, SetValue, UpdateTable
@@ -170,7 +170,9 @@ async def test_an_invalid_key_does_not_fail_the_calls_beside_it(site: Site) -> N
 def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record() -> None:
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
-        return idempotency.call_once(runner, 600, workspace, "key", command, Digest(), ("a", 1), {})
+        return idempotency.call_once(
+            runner, 600, workspace, "key", command, Digest((1,)), ("a", 1), {}
+        )
 
     state, definition = Document(), definition_of(Bank)
     runner = Runner("bank", definition)
@@ -233,7 +235,7 @@ async def test_a_key_is_rejected_with_other_arguments(site: Site) -> None:
     bank = await site.open()
     assert await pay(bank) == await bank.call_idempotent("key", Bank.deposit, "a", amount=1) == 1
     for arguments in ("b", 1), ("a", 2):
-        with pytest.raises(quorate.InvalidValue, match="'key'"):
+        with pytest.raises(quorate.KeyReused, match="'key'"):
             await bank.call_idempotent("key", Bank.deposit, *arguments)
     assert await site.state() == {"balances": {"a": 1}}
 
