@@ -178,19 +178,40 @@ STARTS = {
     "a trial that was deleted": ("other -other shop", "other shop"),
     "a second store on purpose": ("other +shop shop", "other shop"),
     "a tool for a project with a store": ("+other other shop", "other shop"),
-    "a tool for two projects": ("other elsewhere other", "other elsewhere other"),
+    "a tool for two projects": ("other mill other", "other mill other"),
+    "two plain directories": (
+        "elsewhere letters shop elsewhere",
+        "elsewhere rejected rejected elsewhere",
+    ),
+    "a plain directory, then home": ("elsewhere home", "elsewhere rejected"),
+    "a plain directory, then another project": (
+        "elsewhere mill elsewhere",
+        "elsewhere mill elsewhere",
+    ),
+    "another project, then a plain directory": ("other letters", "other rejected"),
+    "the later of two stores was deleted": (
+        "letters mill -mill elsewhere",
+        "letters mill rejected",
+    ),
+    "the first of two stores was deleted": (
+        "letters mill -letters elsewhere",
+        "letters mill rejected",
+    ),
+    "a second plain directory on purpose": ("elsewhere +letters letters", "elsewhere letters"),
 }
 
 
 @pytest.mark.parametrize("order", STARTS)
-def test_a_script_gets_no_store_both_inside_and_outside_its_project(
+def test_a_script_creates_a_second_store_only_in_another_project(
     root: Path, order: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """shop/jobs/sell.py starts in each directory in turn, and creates the store if it may.
 
-    With + and -, the user creates and deletes a directory's store.
+    With + and -, the user creates and deletes a directory's store. `other` and `mill` are projects.
+    `home` is none, although it has a .git for its dotfiles.
     """
-    create(root, "shop/pyproject.toml shop/jobs/sell.py other/.git/")
+    create(root, "shop/pyproject.toml shop/jobs/sell.py other/.git/ mill/pyproject.toml")
+    create(root, "letters/ home/.git/")
     script = SimpleNamespace(__file__=str(root / "shop/jobs/sell.py"))
     monkeypatch.setitem(sys.modules, "__main__", script)
     monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
@@ -210,6 +231,22 @@ def test_a_script_gets_no_store_both_inside_and_outside_its_project(
             folder.mkdir(exist_ok=True)
             results.append(folder.parent.name)
     assert results == expected.split()
+
+
+@pytest.mark.parametrize("is_earlier", [False, True], ids=["today", "noted by 0.3.0"])
+def test_the_repository_around_a_script_is_not_another_project(root, monkeypatch, is_earlier):
+    """The script's project is repo/api. 0.3.0 has named its one note after the script alone."""
+    create(root, "repo/.git/ repo/api/pyproject.toml repo/api/sell.py")
+    script = SimpleNamespace(__file__=str(root / "repo/api/sell.py"))
+    monkeypatch.setitem(sys.modules, "__main__", script)
+    monkeypatch.delitem(sys.modules, "__mp_main__", raising=False)
+    check_default_folder(str(root / "elsewhere"))
+    create(root, "elsewhere/.quorate/")
+    if is_earlier:
+        [note] = (root / "home/.local/state/quorate-scripts").iterdir()
+        note.rename(note.with_name(note.name.partition("-")[0]))
+    with pytest.raises(UsageError, match="elsewhere"):
+        check_default_folder(str(root / "repo"))
 
 
 def test_a_launcher_does_not_belong_to_the_project_of_its_environment(
