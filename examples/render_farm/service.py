@@ -43,6 +43,8 @@ async def submit(
         return await board.call_idempotent(idempotency_key, Board.submit, user, scene)
     except QuotaUsedUp as error:
         raise HTTPException(409, str(error)) from None
+    except quorate.KeyReused:
+        raise HTTPException(422, "this key belongs to another task; use a new key") from None
     except quorate.Unavailable, quorate.OutcomeUnknown:
         raise HTTPException(503, "not confirmed; repeat the request with the same key") from None
 

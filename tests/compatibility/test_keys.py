@@ -49,7 +49,7 @@ async def stored_records(cluster):
         return [json.loads(item) for name in tables for item in document.table(name).values()]
 
 
-@pytest.mark.parametrize("version", ["0.2.0", "0.3.0"])
+@pytest.mark.parametrize("version", ["0.2.0", "0.3.0", "0.3.0+6eca920ed"])
 def test_the_keys_of_an_earlier_release_stop_each_call(client, postgres_server, version):
     """The object's keys and the table's rows are those that the release has stored."""
     recording, database = recorded(version, "keys.json"), postgres_server.create_database()

@@ -200,6 +200,7 @@ def test_the_web_service_applies_the_quota_and_the_rate_limit(project: Project) 
     assert (len(set(responses[:20])), responses[20:]) == (20, 10 * [409] + 2 * [429])
     id = submit("grace", "again")
     assert submit("grace", "again") == id
+    assert submit("alan", "again") == 422
     assert json.loads(request(port, "GET", f"/tasks/{id}"))["user"] == "grace"
     server.stop()
 
