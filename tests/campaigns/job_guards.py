@@ -10,7 +10,8 @@ from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
 from quorate.recipes.jobs import spec
 from quorate.recipes.jobs.fleet.versions import JobVersions
-from quorate.recipes.jobs.running.worker import LockHold, Worker
+from quorate.recipes.jobs.running.lock_hold import LockHold
+from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.storage.state import Definition, DueRun, JobState
 from support.system.patches import Patch, nothing, replaced_by, returns
 

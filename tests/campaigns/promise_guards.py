@@ -10,13 +10,14 @@ from campaigns.guard_search import Guard, main
 from campaigns.seeded_promises import scenario
 from quorate import ShardRun, SingletonRun
 from quorate.admin.doctor import jobs as doctor
-from quorate.recipes.jobs.context import Remnant
+from quorate.recipes.jobs.context import Remnant, StopReason
 from quorate.recipes.jobs.fleet.fallback import Fallback
 from quorate.recipes.jobs.fleet.versions import JobVersions
-from quorate.recipes.jobs.running import worker
+from quorate.recipes.jobs.running import lock_hold
+from quorate.recipes.jobs.running.caller import Caller
+from quorate.recipes.jobs.running.reporter import Reporter
 from quorate.recipes.jobs.running.scheduled_job import ScheduledJob
 from quorate.recipes.jobs.running.singleton import Singleton
-from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.shards import shard_plan
 from quorate.recipes.jobs.shards.shard import Shard
 from quorate.recipes.jobs.storage.record_queue import RecordQueue
@@ -49,7 +50,7 @@ def keeps_waiting(check_name: Any) -> Any:
 
 def gives_up_its_lock(stay: Any) -> Any:
     async def mutant(self: Shard, hold: Any, *arguments: Any) -> Any:
-        hold.signal.set(worker.StopReason.ENDED)
+        hold.signal.set(StopReason.ENDED)
         return await stay(self, hold, *arguments)
 
     return mutant
@@ -60,7 +61,7 @@ def without_the_error(record: Any) -> Any:
 
 
 def only_after_the_last_attempt(call: Any) -> Any:
-    async def mutant(self: Worker, hold: Any, run: Any, error: BaseException) -> None:
+    async def mutant(self: Reporter, hold: Any, run: Any, error: Any) -> None:
         if not getattr(run, "will_retry", False):
             await call(self, hold, run, error)
 
@@ -101,7 +102,7 @@ GUARDS = {
         (JobVersions, "until_triggered", never), "progress", seed=65
     ),
     "health names a call that hangs": by_seed(
-        (Worker, "_report_if_stuck", skipped), "progress", seed=661
+        (Caller, "_report_if_stuck", skipped), "progress", seed=661
     ),
     "the doctor names work that does not run": by_seed(
         (doctor, "_idle_parts", returns(set())), "progress", seed=65
@@ -113,13 +114,13 @@ GUARDS = {
         (ShardRun, "_fence", replaced_by(SingletonRun._fence)), "stopping", seed=202
     ),
     "the error of a stopping shard is reported": by_seed(
-        (Worker, "report_stopping_error", skipped), "errors"
+        (Reporter, "report_stopping_error", skipped), "errors"
     ),
     "the error of an interrupted attempt is logged": by_seed(
         (ScheduledJob, "_record_interruption", without_the_error), "errors", seed=159
     ),
     "each attempt's error reaches on_failure": by_seed(
-        (Worker, "call_on_failure", only_after_the_last_attempt), "errors", seed=8
+        (Reporter, "call_on_failure", only_after_the_last_attempt), "errors", seed=8
     ),
     "each attempt's error reaches the history": by_seed(
         (DueRun, "explain", replaced_by(lambda self, reason: reason)), "errors", seed=8
@@ -134,7 +135,7 @@ GUARDS = {
         (RecordQueue, "flush", skipped), "errors"
     ),
     "a function is the holder of its job's lock": by_seed(
-        (worker, "record_job_as_holder", nothing), "own lock", seed=18
+        (lock_hold, "record_job_as_holder", nothing), "own lock", seed=18
     ),
     "a holder joins its own hold as a reader": by_seed(
         (async_lock, "outer_holds", without_joining), "own lock", seed=8

@@ -123,7 +123,8 @@ def test_a_job_whose_body_never_runs_fails() -> None:
     """Otherwise each run, or each message of an outbox, would be recorded as done."""
 
     async def error_of(function: Callable[..., Any]) -> BaseException | None:
-        return await JobInvocation(hidden(function), []).task
+        await (call := JobInvocation(hidden(function))).ended
+        return call.failure and call.failure.error
 
     assert isinstance(asyncio.run(error_of(generator)), InvalidType)
     assert isinstance(asyncio.run(error_of(async_generator)), InvalidType)

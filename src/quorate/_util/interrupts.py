@@ -37,6 +37,11 @@ def reraise_interrupt(error: BaseException) -> None:
         error = context
 
 
+def is_from_signal_handler(error: BaseException) -> bool:
+    """Check whether a signal handler has raised an exception."""
+    return any(_is_signal_handler(frame) for frame, _ in traceback.walk_tb(error.__traceback__))
+
+
 def is_interruption(frame: FrameType) -> bool:
     """Check whether a running frame is a signal handler or a finalizer.
 

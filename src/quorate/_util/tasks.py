@@ -2,11 +2,14 @@
 
 import asyncio
 import contextlib
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Iterator
 from contextvars import Context
 from typing import Any
+from weakref import WeakSet
 
 from quorate.errors import UsageError
+
+_given_up = WeakSet[asyncio.Task[Any]]()
 
 
 class TaskSet:
@@ -17,6 +20,9 @@ class TaskSet:
 
     def __len__(self) -> int:
         return len(self._tasks)
+
+    def __iter__(self) -> Iterator[asyncio.Task[None]]:
+        return iter(self._tasks)
 
     def spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         """Run a coroutine in the background, and return its task."""
@@ -48,6 +54,20 @@ def allow_collection[T](task: asyncio.Task[T]) -> asyncio.Task[T]:
     """
     task._log_destroy_pending = False  # type: ignore[attr-defined]
     return task
+
+
+def give_up_on(task: asyncio.Task[Any]) -> None:
+    """Cancel a task that runs the user's code, which may ignore that and never end."""
+    _given_up.add(allow_collection(task))
+    task.cancel()
+
+
+async def cancel_other_tasks() -> None:
+    """Cancel the other tasks of the event loop, and wait for those that were not given up."""
+    others = asyncio.all_tasks() - {asyncio.current_task()}
+    for task in others:
+        task.cancel()
+    await asyncio.gather(*(it for it in others if it not in _given_up), return_exceptions=True)
 
 
 def spawn_detached[T](work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:

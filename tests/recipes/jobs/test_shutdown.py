@@ -208,7 +208,7 @@ def busy_scheduler() -> mock.Mock:
         await asyncio.sleep(grace_s)
         stopped.set()
 
-    return mock.Mock(run=stopped.wait, stop=stop)
+    return mock.Mock(run=lambda _: stopped.wait(), stop=stop)
 
 
 @pytest.mark.parametrize(("cancellations", "ends_at"), [(1, 9), (2, 2)])
@@ -236,7 +236,7 @@ def test_a_signal_is_raised_again_only_for_the_other_tasks_of_a_program(
     is_side_task: bool, by_signal: bool
 ) -> None:
     async def main() -> None:
-        async def run() -> None:
+        async def run(_: float) -> None:
             if by_signal:
                 raise_signal(signal.SIGINT)
 

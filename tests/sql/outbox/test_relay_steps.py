@@ -619,11 +619,12 @@ async def test_a_relay_that_reconnects_leaves_the_reservations_of_its_successor(
 @in_virtual_time
 async def test_the_first_and_the_last_failure_are_logged_with_a_traceback(site: Site) -> None:
     id = site.send(-0.1)
-    with mock.patch.object(relay_module, "log") as log:
+    with mock.patch.object(relay_module.log, "handle") as handle:
         site.start(attempts=3, backoff_s=0)
         await asyncio.sleep(1)
-    assert [bool(call.kwargs["exc_info"]) for call in log.mock_calls] == [True, False, True]
-    assert {id, f"{__name__}.Site._handle"} <= set(log.mock_calls[0].args)
+    records = [call.args[0] for call in handle.mock_calls if "failed on" in call.args[0].msg]
+    assert [bool(record.exc_info) for record in records] == [True, False, True]
+    assert {id, f"{__name__}.Site._handle"} <= set(records[0].args)
 
 
 @pytest.mark.parametrize(
@@ -634,10 +635,10 @@ async def test_the_first_and_the_last_failure_are_logged_with_a_traceback(site: 
 @in_virtual_time
 async def test_a_later_failure_has_a_traceback_if_it_is_news(site: Site, state: str) -> None:
     site.update(site.send(-0.01), state)
-    with mock.patch.object(relay_module, "log") as log:
+    with mock.patch.object(relay_module.log, "handle") as handle:
         site.start(attempts=9)
         await asyncio.sleep(0.1)
-    assert isinstance(log.warning.call_args.kwargs["exc_info"], OSError)
+    assert isinstance(handle.mock_calls[0].args[0].exc_info[1], OSError)
 
 
 @pytest.mark.slow

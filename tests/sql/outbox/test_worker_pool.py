@@ -13,7 +13,7 @@ import pytest
 
 from quorate._util import greenlets, threads
 from quorate._util.clock import utc_now
-from quorate.recipes.jobs.hooks import Hooks
+from quorate.recipes.jobs.hooks import CallWrappers, Hooks
 from quorate.sql import OutboxMessage
 from quorate.sql.connection import run_blocking
 from quorate.sql.outbox import worker_pool
@@ -44,7 +44,7 @@ class Tasks:
     """A pool of tasks, with a handler whose calls last until the test ends them."""
 
     def __init__(self, concurrency: int) -> None:
-        self.run: Any = SimpleNamespace(should_stop=False)
+        self.run: Any = SimpleNamespace(name="mail", should_stop=False)
         self.pool = TaskWorkerPool(self._handle, concurrency, self.run, Hooks(), HANG_S)
         self.running: list[str] = []
         self._ends: dict[str, asyncio.Future[None]] = defaultdict(asyncio.Future)
@@ -150,7 +150,7 @@ async def test_close_cancels_the_handlers_and_leaves_no_task() -> None:
     tasks, before = Tasks(concurrency=2), asyncio.all_tasks()
     await tasks.submit("1", "2")
     await tasks.end("1")
-    assert len(tasks.pool._tasks) == 3  # two workers and one handler
+    assert len(asyncio.all_tasks() - before) == 3  # two workers and one handler
     await tasks.pool.close(1)
     assert (tasks.running, asyncio.all_tasks()) == ([], before)
 
@@ -191,11 +191,10 @@ class Thread:
 
     def __init__(self, handler: Callable[[OutboxMessage], object] = lambda _: None) -> None:
         self.events: list[str] = []
-        self.hooks = Hooks()
-        self.hooks.thread_wrappers.append(self._wrapper)
+        self.wrappers = CallWrappers([self._wrapper], [])
         self._handler = handler
-        run: Any = SimpleNamespace(should_stop=False)
-        self.pool = ThreadWorkerPool(self._handle, 1, run, self.hooks, HANG_S)
+        run: Any = SimpleNamespace(name="mail", should_stop=False)
+        self.pool = ThreadWorkerPool(self._handle, 1, run, Hooks(), HANG_S)
 
     def work(self, *ids: str, at_timeout: Sequence[str] = ()) -> None:
         """Deliver messages. Each timed wait times out, and the pool is closed during any other.
@@ -218,6 +217,7 @@ class Thread:
             mock.patch.object(threads, "start_thread") as start_thread,
             mock.patch.object(threads.Event, "wait", wait),
             mock.patch.object(worker_pool, "PENDING_MAX_S", HANG_S),
+            mock.patch.object(worker_pool, "call_wrappers", self.wrappers),
         ):
             self.pool.submit(messages(*ids))
             start_thread.call_args.args[0]()
@@ -253,7 +253,7 @@ def test_a_thread_whose_wait_has_timed_out_takes_a_message_for_which_it_was_woke
 
 def test_the_error_of_a_thread_wrapper_is_raised_in_the_relay() -> None:
     thread = Thread()
-    thread.hooks.thread_wrappers.append(mock.Mock(side_effect=ConnectionResetError))
+    thread.wrappers.of_threads.append(mock.Mock(side_effect=ConnectionResetError))
     thread.work("1")
     with pytest.raises(ConnectionResetError):
         thread.pool.take_results()

@@ -36,7 +36,8 @@ class GracefulShutdown:
 
     async def run(self) -> None:
         """Run until the jobs have stopped. A cancellation counts as `interrupt`, and is raised."""
-        running = asyncio.create_task(self._scheduler.run())
+        # Only `asyncio.run` cancels this task, with all others, as it does after `sys.exit`.
+        running = asyncio.create_task(self._scheduler.run(self._grace_s))
         stoppers = TaskSet()
         stoppers.spawn(self._stop_when(self._stop_requested, self._grace_s))
         stoppers.spawn(self._stop_when(self._force_requested, 0))

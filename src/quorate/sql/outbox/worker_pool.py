@@ -9,6 +9,7 @@ so another worker takes its place, and its message stays reserved until the call
 
 import abc
 import asyncio
+import contextlib
 import functools
 import inspect
 import itertools
@@ -19,13 +20,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from quorate._util import greenlets, threads
+from quorate._util import threads
 from quorate._util.deferred_bodies import finished
 from quorate._util.tasks import wait_for_event
 from quorate.errors import InvalidType
 from quorate.recipes.jobs.context import SingletonRun
-from quorate.recipes.jobs.hooks import Hooks
-from quorate.recipes.jobs.running.invocation import JobInvocation, entered
+from quorate.recipes.jobs.hooks import Hooks, call_wrappers
+from quorate.recipes.jobs.running.failure import Failure
+from quorate.recipes.jobs.running.invocation import JobInvocation, call_blocking, entered
 from quorate.sql.connection import run_blocking
 from quorate.sql.outbox.message import OutboxMessage
 
@@ -43,7 +45,7 @@ PENDING_MAX_S = 1.0
 """A message that no worker has started in this time, or in that of two batches, is released. It may
 have been cancelled."""
 WRAPPED_S = 1.0
-"""How long a thread stays within the thread wrappers, and so keeps its Django connections."""
+"""How long a worker stays within the `call_wrappers`, and so keeps its Django connections."""
 
 
 class Delivery(NamedTuple):
@@ -58,7 +60,7 @@ class Results:
     """What has become of reserved messages. The `released` ones were not passed to the handler."""
 
     delivered: list[OutboxMessage] = field(default_factory=list)
-    failed: list[tuple[OutboxMessage, BaseException]] = field(default_factory=list)
+    failed: list[tuple[OutboxMessage, Failure]] = field(default_factory=list)
     released: list[OutboxMessage] = field(default_factory=list)
 
     def __bool__(self) -> bool:
@@ -70,11 +72,18 @@ class Results:
         return [message.id for message in (*self.delivered, *failed, *self.released)]
 
 
+def log_unrecorded(outbox: str, message: OutboxMessage, failure: Failure) -> None:
+    """Log the failure of a handler that its relay can no longer record."""
+    if not failure.is_cancellation:
+        template = "outbox %r: the handler failed on message %s while its relay was stopping: %s"
+        failure.log(template, outbox, message.id, failure.text)
+
+
 class WorkerPool(abc.ABC):
     """The reserved messages of one relay, and the workers that deliver them. It is thread-safe.
 
     Attributes:
-        worker_error: The error of a thread wrapper that has ended a worker, if any.
+        worker_error: The error of a wrapper that has ended a worker, if any.
     """
 
     def __init__(
@@ -187,6 +196,9 @@ class WorkerPool(abc.ABC):
         with self._mutex:
             self._is_closed = True
             idle, self._idle = self._idle, []
+            failed = self._results.failed.copy()
+        for message, failure in failed:
+            log_unrecorded(self._run.name, message, failure)
         for event in idle:
             event.set()
         await self._join(timeout_s)
@@ -228,26 +240,44 @@ class WorkerPool(abc.ABC):
                         self._idle.remove(event)
                         return None
 
-    def _finish(self, message: OutboxMessage, error: BaseException | None) -> None:
+    def _finish(self, message: OutboxMessage, failure: Failure | None) -> None:
         with self._mutex:
             delivery = self._running.pop(message.id, None) or self._overdue.pop(message.id, None)
-            if delivery is None:  # abandoned
-                return
-            self._durations_s.appendleft(time.monotonic() - delivery.started_s)
-            if error is None:
-                self._results.delivered.append(message)
-            else:
-                self._results.failed.append((message, error))
-                self._hold_back(message.key)
+            is_wanted = delivery is not None and not self._is_closed
+            if delivery is not None:  # otherwise it was abandoned
+                self._durations_s.appendleft(time.monotonic() - delivery.started_s)
+                if failure is None:
+                    self._results.delivered.append(message)
+                else:
+                    self._results.failed.append((message, failure))
+                    self._hold_back(message.key)
+        if failure is not None and not is_wanted:
+            log_unrecorded(self._run.name, message, failure)
+
+    async def _work(self) -> None:
+        """Deliver messages until the pool is closed."""
+        try:
+            while message := await self._next():
+                async with contextlib.AsyncExitStack() as stack:
+                    await self._enter_wrappers(stack)
+                    deadline = time.monotonic() + WRAPPED_S
+                    # A failure also ends the block, since a broken connection may have caused it.
+                    while message and await self._deliver(message) and time.monotonic() < deadline:
+                        message = await self._next(WRAPPED_S)
+        except asyncio.CancelledError, GeneratorExit:
+            raise
+        except BaseException as error:  # from a wrapper
+            self.worker_error = error
 
     def _abandon_overdue(self) -> None:
         """Count the overdue calls as failed, so that the relay can stop with none reserved."""
         for delivery in self._overdue.values():
-            self._results.failed.append((delivery.message, self._timeout_error()))
+            self._results.failed.append((delivery.message, self._timeout(None)))
         self._overdue.clear()
 
-    def _timeout_error(self) -> TimeoutError:
-        return TimeoutError(f"the handler exceeded its time_limit of {self._time_limit_s:g} s")
+    def _timeout(self, raised: Failure | None) -> Failure:
+        message = f"the handler exceeded its time_limit of {self._time_limit_s:g} s"
+        return Failure.of_time_limit(message, raised)
 
     def _hold_back(self, key: str | None) -> None:
         """Give back the pending messages of a key, which must not overtake one that has failed."""
@@ -275,6 +305,12 @@ class WorkerPool(abc.ABC):
     @abc.abstractmethod
     def _start_worker(self) -> None: ...
     @abc.abstractmethod
+    async def _enter_wrappers(self, stack: contextlib.AsyncExitStack) -> None: ...
+    @abc.abstractmethod
+    async def _deliver(self, message: OutboxMessage) -> bool:
+        """Call the handler, and pass the outcome to `_finish`. Returns whether it succeeded."""
+
+    @abc.abstractmethod
     async def _join(self, timeout_s: float) -> None: ...
 
 
@@ -285,6 +321,10 @@ class TaskWorkerPool(WorkerPool):
     def _tasks(self) -> set[asyncio.Task[Any]]:
         return set()
 
+    @functools.cached_property
+    def _calls(self) -> dict[JobInvocation, OutboxMessage]:
+        return {}
+
     def _new_event(self) -> asyncio.Event:
         return asyncio.Event()
 
@@ -294,25 +334,48 @@ class TaskWorkerPool(WorkerPool):
     def _start_worker(self) -> None:
         self._tasks.add(asyncio.create_task(self._work()))
 
-    async def _work(self) -> None:
-        while message := await self._next():
-            call = functools.partial(self._function, message)
-            invocation = JobInvocation(call, self._hooks.wrappers_for(message))
-            self._tasks.add(invocation.task)
-            _, late = await asyncio.wait([invocation.task], timeout=self._time_limit_s)
+    async def _enter_wrappers(self, stack: contextlib.AsyncExitStack) -> None:
+        for wrapper in call_wrappers.of_tasks:
+            await stack.enter_async_context(wrapper())
+
+    async def _deliver(self, message: OutboxMessage) -> bool:
+        handler = functools.partial(self._function, message)
+        call = JobInvocation(handler, self._hooks.wrappers_for(message))
+        self._calls[call] = message
+        call.ended.add_done_callback(lambda _: self._calls.pop(call))
+        try:
+            _, late = await asyncio.wait([call.ended], timeout=self._time_limit_s)
             if late:
-                invocation.cancel()
+                call.cancel()
                 await asyncio.wait(late)
-            self._tasks.remove(invocation.task)
-            # A handler that suppresses its cancellation returns without having done its work. If
-            # that counted as a delivery, the message would be lost.
-            self._finish(message, self._timeout_error() if late else invocation.error)
+        except asyncio.CancelledError:
+            call.report_late(lambda: self._log_late_error(message, call))
+            raise
+        # A handler that suppresses its cancellation returns without having done its work. If
+        # that counted as a delivery, the message would be lost.
+        failure = self._timeout(call.failure) if late else call.failure
+        self._finish(message, failure)
+        return failure is None
+
+    def _log_late_error(self, message: OutboxMessage, call: JobInvocation) -> None:
+        if call.failure is not None:
+            log_unrecorded(self._run.name, message, call.failure)
 
     async def _join(self, timeout_s: float) -> None:
-        for task in self._tasks:
-            task.cancel()
-        if self._tasks:
-            await asyncio.wait(self._tasks.copy(), timeout=timeout_s)
+        for call, message in self._calls.items():
+            if message.id in self._running:
+                call.cancel()
+            else:  # it is overdue, and has had its time for a cleanup
+                call.give_up()
+        try:
+            if self._tasks:
+                ends = [call.ended for call in self._calls]
+                await asyncio.wait([*self._tasks, *ends], timeout=timeout_s)
+        finally:
+            for call in self._calls:
+                call.give_up()
+            for task in self._tasks:
+                task.cancel()
 
 
 class ThreadWorkerPool(WorkerPool):
@@ -327,31 +390,21 @@ class ThreadWorkerPool(WorkerPool):
     def _start_worker(self) -> None:
         threads.start_thread(lambda: run_blocking(self._work()))
 
-    async def _work(self) -> None:
-        try:
-            while message := await self._next():
-                with entered(self._hooks.thread_wrappers):
-                    deadline = time.monotonic() + WRAPPED_S
-                    # A failure also ends the block, since a broken connection may have caused it.
-                    while message and self._deliver(message) and time.monotonic() < deadline:
-                        message = await self._next(WRAPPED_S)
-        except BaseException as error:  # from a thread wrapper
-            self.worker_error = error
+    async def _enter_wrappers(self, stack: contextlib.AsyncExitStack) -> None:
+        stack.enter_context(entered(call_wrappers.of_threads))
 
-    def _deliver(self, message: OutboxMessage) -> bool:
-        try:
+    async def _deliver(self, message: OutboxMessage) -> bool:
+        failures: list[Failure] = []
+
+        def call() -> None:
             with entered(self._hooks.wrappers_for(message)):
                 if inspect.isawaitable(result := self._function(message)):
                     raise InvalidType("handler returned an awaitable; define it with `async def`")
                 finished(result, "for the message")
-        except BaseException as error:
-            # Under gevent, the program's signal handlers run in whichever greenlet is current.
-            if greenlets.is_patched() and isinstance(error, SystemExit | KeyboardInterrupt):
-                greenlets.pass_to_main(error)
-            self._finish(message, error)
-            return False
-        self._finish(message, None)
-        return True
+
+        call_blocking(call, lambda error: failures.append(Failure(error)))
+        self._finish(message, failures[0] if failures else None)
+        return not failures
 
     async def _join(self, timeout_s: float) -> None:
         deadline = time.monotonic() + timeout_s

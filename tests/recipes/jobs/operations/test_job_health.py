@@ -13,6 +13,7 @@ from quorate import HealthReason, JobKind, StoreFull, Unavailable
 from quorate.errors import BadMessage
 from quorate.recipes.jobs.operations import job_health
 from quorate.recipes.jobs.operations.job_health import SETTLE_S, STABLE_S, JobHealth
+from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.status import job_argument
 from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState
 from quorate.store.health import registry
@@ -61,7 +62,7 @@ def test_the_failure_of_a_singleton_is_diagnosed_and_that_of_a_run_is_a_warning(
     definition: Definition, error: Exception, reason: HealthReason
 ) -> None:
     health = health_of(definition)
-    health.report_failure(error)
+    health.report_failure(Failure(error))
     assert reasons(health) == {reason}
 
 
@@ -81,7 +82,7 @@ def test_a_failure_ends_after_a_success_or_once_a_singleton_keeps_running(
 ) -> None:
     health = health_of(state.definition)
     now.return_value = 100
-    health.report_failure(OSError())
+    health.report_failure(Failure(OSError()))
     health.check(state, None)
     now.return_value += after_s
     health.check(state, None)

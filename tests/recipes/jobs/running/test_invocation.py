@@ -13,8 +13,9 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
+from quorate.recipes.jobs.hooks import Wrapper
 from quorate.recipes.jobs.running import invocation
-from quorate.recipes.jobs.running.invocation import JobInvocation, Wrapper
+from quorate.recipes.jobs.running.invocation import JobInvocation
 from support.simulator import World, simulate
 
 NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
@@ -66,7 +67,7 @@ def test_a_thread_has_wrappers_but_no_context_and_cannot_end_the_program(folder:
         async with triggered(client, "exits"):
             status = await status_when(client, "exits", lambda status: status.last_run)
         assert status.last_run is not None
-        assert "SystemExit(3)" in status.last_run.reason
+        assert status.last_run.reason == "SystemExit: 3"
 
     asyncio.run(body())
     assert seen[0] is not threading.main_thread()
@@ -144,8 +145,8 @@ def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> Non
 def error_of(function: Callable[[], object], *wrappers: Wrapper) -> BaseException | None:
     async def invoke() -> BaseException | None:
         call = JobInvocation(function, wrappers)
-        await asyncio.wait({call.task})
-        return call.error
+        await asyncio.wait({call.ended})
+        return call.failure and call.failure.error
 
     return asyncio.run(invoke())
 
@@ -157,9 +158,8 @@ def test_an_exit_in_a_coroutine_is_a_failure_that_its_wrappers_see(is_decorated:
 
     wrapper = mock.MagicMock()
     error = error_of(mock.Mock(side_effect=exits) if is_decorated else exits, wrapper)
-    assert isinstance(error, RuntimeError)
-    assert isinstance(error.__cause__, SystemExit)
-    assert wrapper().__exit__.call_args.args[-2] is error.__cause__
+    assert isinstance(error, SystemExit)
+    assert wrapper().__exit__.call_args.args[-2] is error
 
 
 def test_a_keyboard_interrupt_ends_the_program_only_in_the_main_thread() -> None:
@@ -169,7 +169,7 @@ def test_a_keyboard_interrupt_ends_the_program_only_in_the_main_thread() -> None
     with ThreadPoolExecutor(1) as pool:
         in_thread = pool.submit(error_of, interrupted)
     assert in_thread.exception() is None
-    assert isinstance(in_thread.result(), RuntimeError)
+    assert isinstance(in_thread.result(), KeyboardInterrupt)
     with pytest.raises(KeyboardInterrupt):
         error_of(interrupted)
 
@@ -182,7 +182,7 @@ def test_an_exit_reaches_the_main_greenlet_under_gevent(
     has_gevent: bool, error: type[BaseException], is_passed: bool
 ) -> None:
     with mock.patch.object(invocation, "greenlets", is_patched=lambda: has_gevent) as greenlets:
-        assert isinstance(error_of(mock.Mock(side_effect=error)), RuntimeError)
+        assert isinstance(error_of(mock.Mock(side_effect=error)), error)
     assert greenlets.pass_to_main.called == is_passed
 
 
@@ -199,9 +199,8 @@ async def test_a_decorated_coroutine_can_be_cancelled_once_it_has_left_its_threa
     call = JobInvocation(lambda: asyncio.sleep(10))
     await asyncio.sleep(1)
     assert call.cancel()
-    await asyncio.wait({call.task})
-    assert isinstance(call.error, asyncio.CancelledError)
-    assert not call.cancel()
+    await asyncio.wait({call.ended})
+    assert call.failure.is_cancellation
 
 
 def test_only_a_coroutine_inherits_context_variables() -> None:
@@ -219,7 +218,7 @@ def test_only_a_coroutine_inherits_context_variables() -> None:
         TENANT.set("shop")
         for hooks in [], [lambda: contextlib.nullcontext(TENANT.set("hook"))]:
             for function in blocking, coroutine, lambda: coroutine():
-                await JobInvocation(function, hooks).task
+                await JobInvocation(function, hooks).ended
 
     asyncio.run(body())
     assert seen == ["none", "shop", "shop", "hook", "hook", "hook"]

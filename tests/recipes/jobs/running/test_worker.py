@@ -23,9 +23,10 @@ from quorate import (
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.hooks import Hooks
 from quorate.recipes.jobs.running import worker as worker_module
+from quorate.recipes.jobs.running.reporter import HOOK_MAX_S
 from quorate.recipes.jobs.running.scheduled_job import ScheduledJob
 from quorate.recipes.jobs.running.supervisor import JobSupervisor
-from quorate.recipes.jobs.running.worker import HOOK_MAX_S, Worker
+from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.spec import JobSpec
 from quorate.recipes.jobs.storage.repository import JobRepository
 from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState
@@ -591,7 +592,7 @@ async def test_a_worker_does_not_take_a_run_from_a_later_holder(world: World) ->
 def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
     """A thread cannot be cancelled, so it runs on when the worker's event loop shuts down."""
     started, may_end = threading.Event(), threading.Event()
-    contender = mock.AsyncMock()
+    contender, workers = mock.AsyncMock(), []
     contender.lease.expired = asyncio.Event()
 
     def job() -> None:
@@ -603,14 +604,16 @@ def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
             mock.Mock(namespace=""), "job", Definition(JobKind.SINGLETON), job, TTL_S, None, False
         )
         worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
+        workers.append(worker)
         async with worker.hold_lock() as hold:
             assert hold is not None
-            await worker.call(hold, mock.Mock())
+            await worker.caller.call(hold, mock.Mock())
 
     async def main() -> None:
         working = asyncio.create_task(hold_and_call())
         await eventually(lambda: started.is_set() or working.done())
         assert not working.done()
+        workers[0].close()  # as at the end of the grace period
 
     try:
         with mock.patch.object(worker_module, "Contender", return_value=contender):

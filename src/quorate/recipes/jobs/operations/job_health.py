@@ -8,7 +8,7 @@ import msgspec
 from quorate._util import clock
 from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.fleet.name_clash import CLASH_REMEDY, NAME_TAKEN_REMEDY, describe_clash
-from quorate.recipes.jobs.running.invocation import describe
+from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.running.supervisor import RETRY_S
 from quorate.recipes.jobs.status import STABLE_S, JobKind, job_argument
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, POSTPONED_REMEDY, Definition, JobState
@@ -77,15 +77,15 @@ class JobHealth:
         for condition in self._clash, self.layout, self._stuck:
             condition.close()
 
-    def report_failure(self, error: BaseException, shard: int | None = None) -> None:
+    def report_failure(self, failure: Failure, shard: int | None = None) -> None:
         """Record that a singleton or a shard has failed, or a run has failed its last attempt."""
         reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED
         remedy = f"see the logged traceback, and `quorate jobs show {self._argument}`"
-        if self._is_singleton and isinstance(error, Fenced | StoreFull | WrongStore):
-            reason, remedy = diagnose(error, self._registry.store_name)
-        elif self._is_singleton and (how_to_create := missing_table_remedy(error)):
+        if self._is_singleton and isinstance(failure.error, Fenced | StoreFull | WrongStore):
+            reason, remedy = diagnose(failure.error, self._registry.store_name)
+        elif self._is_singleton and (how_to_create := missing_table_remedy(failure.text)):
             reason, remedy = HealthReason.MISSING_TABLE, how_to_create
-        cause = f"failed with {describe(error)}"
+        cause = f"failed with {failure.text}"
         if shard is not None:
             self._failing_shards.add(shard)
             cause = f"shard {shard} {cause}{_and_others(len(self._failing_shards))}"

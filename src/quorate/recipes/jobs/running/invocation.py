@@ -1,4 +1,9 @@
-"""Calls a user's function: a coroutine in its own task, a blocking function in a thread."""
+"""The boundary around a user's function: a job, a shard, an outbox's handler or `on_failure`.
+
+A coroutine runs in a task of its own, and a blocking function in a thread. Whatever the function
+raises becomes a `Failure` there. No exception passes through asyncio, which would end the event
+loop on `SystemExit`, close the waiting task on `GeneratorExit`, and hang on `StopIteration`.
+"""
 
 import asyncio
 import contextlib
@@ -6,15 +11,22 @@ import contextvars
 import inspect
 import threading
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from contextlib import AbstractContextManager
 
 from quorate._util import greenlets
 from quorate._util.deferred_bodies import finished
+from quorate._util.interrupts import is_from_signal_handler
+from quorate._util.tasks import give_up_on
 from quorate._util.threads import THREADS
+from quorate.recipes.jobs.hooks import NO_WRAPPERS, CallWrappers, Wrapper
+from quorate.recipes.jobs.running.failure import Failure
 
-Wrapper = Callable[[], AbstractContextManager[object]]
+AFTER_GRACE_S = 1.5
+"""The least time that a cleanup or an `on_failure` gets, even if the grace period has ended. With
+the default grace period, a lock is then still released before Docker kills the process."""
 
 _PLACE = "when Quorate calls it"
+
+type _Remainder = tuple[contextlib.ExitStack, Awaitable[object]]
 
 
 class JobInvocation:
@@ -22,116 +34,224 @@ class JobInvocation:
 
     Args:
         function: The function, with its arguments already bound.
-        wrappers: Entered around the function, in the task or thread that executes it.
-        thread_wrappers: Entered around those, but only if the function runs in a thread.
-        count_as_holder: Called first in each thread or task that executes a part of the function.
+        hooks: Entered around the function, in the task or thread that executes it.
+        wrappers: Entered around those. They do not see the function's exception.
+        on_start: Called first in each thread or task that executes a part of the function.
+        on_raise: Called in that thread or task as soon as an exception has left the hooks.
 
     Attributes:
-        task: Finishes with the function. Its result is the function's exception, or None. A
-            separate task is used because some libraries leave a task cancelled after a timeout.
+        ended: Done when the function has ended. Wait for it with `asyncio.wait`.
+        failure: What the function has raised, if anything.
         is_in_thread: Whether the function is running in a thread, where it cannot be cancelled.
     """
 
     def __init__(
         self,
         function: Callable[[], object],
-        wrappers: Sequence[Wrapper] = (),
-        thread_wrappers: Sequence[Wrapper] = (),
-        count_as_holder: Callable[[], object] = bool,
+        hooks: Sequence[Wrapper] = (),
+        wrappers: CallWrappers = NO_WRAPPERS,
+        on_start: Callable[[], object] = bool,
+        on_raise: Callable[[], object] = bool,
     ) -> None:
-        self._count_as_holder = count_as_holder
-        self._function = function
-        self._wrappers = wrappers
-        self._thread_wrappers = thread_wrappers
+        self._loop = asyncio.get_running_loop()
+        self.ended: asyncio.Future[None] = self._loop.create_future()
+        self.failure: Failure | None = None
         self.is_in_thread = False
-        self.task = asyncio.create_task(self._run())
+        self._function = function
+        self._hooks = hooks
+        self._wrappers = wrappers
+        self._on_start = on_start
+        self._on_raise = on_raise
+        self._caller = asyncio.current_task()
+        self._cancelled_at: float | None = None
+        self._has_outcome = False
+        self._late_report: list[Callable[[], object]] = []  # a list, because `pop` is atomic
+        self._task: asyncio.Task[None] | None = None
+        if inspect.iscoroutinefunction(function):
+            self._start_task(None, contextvars.copy_context())
+        else:
+            self._loop.call_soon(self._start_thread)  # the caller may still cancel the call
 
     @property
-    def error(self) -> BaseException | None:
-        """The exception with which the function has ended, if any."""
-        return asyncio.CancelledError() if self.task.cancelled() else self.task.result()
+    def is_cancelled(self) -> bool:
+        """Whether the function has been cancelled, by `cancel` or together with its caller."""
+        # After `sys.exit`, `asyncio.run` cancels all tasks. The function's task alone does not show
+        # that, because an `asyncio.timeout` within the function cancels it too.
+        tasks = self._task, self._caller
+        return self._cancelled_at is not None or all(it and it.cancelling() for it in tasks)
 
     def cancel(self) -> bool:
-        """Cancel the function if it is a running coroutine. Returns whether it was cancelled."""
-        return not self.is_in_thread and self.task.cancel()
+        """Cancel the function, unless it is in a thread. Returns whether it has been cancelled.
 
-    async def _run(self) -> BaseException | None:
+        Only the first call has an effect. A second cancellation would interrupt the cleanup.
+        """
+        if self._cancelled_at is None:
+            if not self.is_cancelled:
+                if self.is_in_thread or self._has_outcome:
+                    return False
+                self._cancel_task()
+            self._cancelled_at = self._loop.time()
+        return True
+
+    def end_grace(self) -> bool:
+        """Like `cancel`, but cancel the cleanup of a function that has already been cancelled."""
+        was_cancelled = self.is_cancelled
+        if self.cancel() and was_cancelled and not self._has_outcome:
+            assert self._cancelled_at is not None
+            self._loop.call_at(self._cancelled_at + AFTER_GRACE_S, self._cancel_task)
+        return self.is_cancelled
+
+    def give_up(self) -> None:
+        """Cancel the function a last time, and let the client close without waiting for it."""
+        self._cancelled_at = self._loop.time()
+        if self._task is not None:
+            give_up_on(self._task)
+
+    def report_late(self, report: Callable[[], object]) -> None:
+        """Call `report` when the function has its outcome, even if the event loop has ended."""
+        self._late_report[:] = [report]
+        if self._has_outcome:
+            self._note_outcome()
+
+    def _cancel_task(self) -> None:
+        if self._task is not None and not self._has_outcome:
+            self._task.cancel()
+
+    def _fail(self, error: BaseException) -> None:
+        self._on_raise()
+        failure = Failure(error)
+        if self.failure is None:
+            self.failure = failure
+        elif not failure.is_cancellation:
+            failure.log("cannot clean up after a function that has failed")
+
+    def _note_outcome(self) -> None:
+        self._has_outcome = True
         try:
-            if inspect.iscoroutinefunction(self._function):
-                self._count_as_holder()
-                with entered(self._wrappers):
-                    finished(await self._function(), _PLACE)
-            else:
-                await self._run_in_thread()
-        except Exception as error:
-            return error
-        except asyncio.CancelledError, GeneratorExit:
-            raise
-        except BaseException as error:
-            is_main_thread = threading.current_thread() is threading.main_thread()
-            if isinstance(error, KeyboardInterrupt) and is_main_thread:
-                raise  # this is the user's Ctrl-C, which only happened to arrive during the job
-            return _as_failure(error)
-        finally:
-            if not self.is_in_thread:
-                del self._function, self._wrappers  # they refer to the run; see `Remnant`
-        return None
+            report = self._late_report.pop()
+        except IndexError:
+            return
+        report()
 
-    async def _run_in_thread(self) -> None:
+    def _end(self) -> None:
+        del self._function, self._hooks  # they refer to the run; see `Remnant`
+        self._note_outcome()
+        self.ended.set_result(None)
+
+    # A blocking function.
+
+    def _start_thread(self) -> None:
+        if self._cancelled_at is not None:
+            self._fail(asyncio.CancelledError())
+            return self._end()
         # The context is empty, as in a plain thread. Copies of one context share its mutable
         # values, so one job's Sentry user or decimal precision would appear in all other jobs.
         context = contextvars.Context()
-        # A daemon thread: the interpreter would wait for any other before the jobs can be stopped.
-        ended = asyncio.get_running_loop().run_in_executor(THREADS, context.run, self._call_wrapped)
-        self.is_in_thread = True
         try:
-            remainder = await ended
-        finally:
-            self.is_in_thread = ended.cancelled()  # as when the event loop ends before the thread
-        if remainder is not None:
-            for variable, value in contextvars.copy_context().items():  # as for any coroutine
-                if variable not in context:
-                    context.run(variable.set, value)
-            await asyncio.create_task(self._await_within(*remainder), context=context)
+            # A daemon thread: the interpreter would wait for any other before the jobs can stop.
+            thread = self._loop.run_in_executor(THREADS, context.run, self._call_in_thread)
+        except RuntimeError as error:  # the process has too many threads
+            self._fail(error)
+            return self._end()
+        self.is_in_thread = True
+        thread.add_done_callback(lambda _: self._leave_thread(thread.result(), context))
 
-    def _call_wrapped(self) -> tuple[contextlib.ExitStack, Awaitable[object]] | None:
+    def _call_in_thread(self) -> _Remainder | None:
         """Call the function in this thread.
 
         A plain `def` may be a decorator around a coroutine function. Its work then only begins on
-        the event loop, so the awaitable is returned together with the wrappers, which stay open.
+        the event loop, so the awaitable is returned together with the hooks, which stay open.
         """
-        self._count_as_holder()
-        try:
-            with entered(self._thread_wrappers), entered(self._wrappers) as stack:
+        remainder = None
+
+        def call() -> None:
+            nonlocal remainder
+            self._on_start()
+            with entered(self._hooks) as stack:
                 result = self._function()
                 if inspect.isawaitable(result):
-                    return stack.pop_all(), result
-                finished(result, _PLACE)
-        except (SystemExit, KeyboardInterrupt, StopIteration) as error:
-            if greenlets.is_patched() and not isinstance(error, StopIteration):
-                greenlets.pass_to_main(error)
-            raise _as_failure(error) from error
-        return None
+                    remainder = stack.pop_all(), result
+                else:
+                    finished(result, _PLACE)
 
-    async def _await_within(self, stack: contextlib.ExitStack, work: Awaitable[object]) -> None:
-        self._count_as_holder()
-        try:
-            with stack:
-                finished(await work, _PLACE)
-        except SystemExit as error:
-            raise _as_failure(error) from error
+        def call_in_wrappers() -> None:
+            with entered(self._wrappers.of_threads):
+                call_blocking(call, self._fail)
+
+        call_blocking(call_in_wrappers, self._fail)
+        if remainder is None or self.failure is not None:
+            self._note_outcome()
+            return None
+        return remainder
+
+    def _leave_thread(self, remainder: _Remainder | None, context: contextvars.Context) -> None:
+        self.is_in_thread = False
+        if remainder is None:
+            return self._end()
+        for variable, value in contextvars.copy_context().items():  # as for any coroutine
+            if variable not in context:
+                context.run(variable.set, value)
+        self._start_task(remainder, context)
+
+    # A coroutine.
+
+    def _start_task(self, remainder: _Remainder | None, context: contextvars.Context) -> None:
+        self._task = self._loop.create_task(self._await(remainder), context=context)
+        self._task.add_done_callback(self._leave_task)
+
+    async def _await(self, remainder: _Remainder | None) -> None:
+        # A task throws the `GeneratorExit` of a future into its outermost coroutine, and only
+        # closes the inner ones. So this coroutine must catch the function's exception itself.
+        task = asyncio.current_task()
+        self._on_start()
+        async with contextlib.AsyncExitStack() as wrappers:
+            for wrapper in self._wrappers.of_tasks:
+                await wrappers.enter_async_context(wrapper())
+            try:
+                with entered(self._hooks) if remainder is None else remainder[0]:
+                    work = self._function() if remainder is None else remainder[1]
+                    finished(await work, _PLACE)  # type: ignore[misc]
+            except BaseException as error:
+                if asyncio._get_running_loop() is None or asyncio.current_task() is not task:
+                    raise  # the garbage collector is closing this coroutine
+                if _ends_the_program(error):
+                    self._cancelled_at = self._loop.time()
+                    wrappers.pop_all()  # the program must not wait for them
+                    raise
+                self._fail(error)
+            self._has_outcome = True
+
+    def _leave_task(self, task: asyncio.Task[None]) -> None:
+        error = None if task.cancelled() else task.exception()
+        if isinstance(error, Exception):  # of a wrapper
+            self._fail(error)
+        elif not self._has_outcome:
+            self._fail(asyncio.CancelledError())
+        self._end()
 
 
-def _as_failure(error: BaseException) -> Exception:
-    """Convert an exception that must not reach asyncio into an ordinary failure of the run.
+def call_blocking(
+    function: Callable[[], object], on_error: Callable[[BaseException], None]
+) -> None:
+    """Call a function in this thread, and pass whatever it raises to `on_error`."""
+    try:
+        function()
+    except BaseException as error:
+        # Under gevent, the program's signal handlers run in whichever greenlet is current.
+        if greenlets.is_patched() and isinstance(error, SystemExit | KeyboardInterrupt):
+            greenlets.pass_to_main(error)
+        on_error(error)
 
-    argparse and click call `sys.exit` after an error. asyncio lets `SystemExit` and
-    `KeyboardInterrupt` end the event loop, which would stop all other jobs and lease renewals too.
-    A future cannot carry `StopIteration` at all.
+
+def _ends_the_program(error: BaseException) -> bool:
+    """Return whether an exception in a coroutine is a signal that only happened to arrive there.
+
+    Any other `SystemExit` is a failure of the run: argparse and click raise it after an error.
     """
-    failure = RuntimeError(f"the function raised {error!r}")
-    failure.__cause__ = error
-    return failure
+    return threading.current_thread() is threading.main_thread() and (
+        isinstance(error, KeyboardInterrupt)
+        or (isinstance(error, SystemExit) and is_from_signal_handler(error))
+    )
 
 
 def entered(wrappers: Iterable[Wrapper]) -> contextlib.ExitStack:
@@ -141,8 +261,3 @@ def entered(wrappers: Iterable[Wrapper]) -> contextlib.ExitStack:
             stack.enter_context(wrapper())
         return stack.pop_all()
     raise RuntimeError("a hook failed to start, and an earlier hook suppressed its exception")
-
-
-def describe(error: BaseException) -> str:
-    """Format an exception for a run record."""
-    return f"{type(error).__name__}: {error}".removesuffix(": ")

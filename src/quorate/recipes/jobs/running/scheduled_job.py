@@ -14,8 +14,9 @@ from typing import TypeGuard
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import JobRun, StopReason
 from quorate.recipes.jobs.fleet.fallback import FALLBACK_FAILURES
-from quorate.recipes.jobs.running.invocation import describe
-from quorate.recipes.jobs.running.worker import LockHold, RunChange, Worker
+from quorate.recipes.jobs.running.failure import Failure
+from quorate.recipes.jobs.running.lock_hold import LockHold
+from quorate.recipes.jobs.running.worker import RunChange, Worker
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.storage.schedule import Schedule
 from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState
@@ -66,7 +67,8 @@ class ScheduledJob:
                 await self._attempt(hold, context, state.schedule)
             else:
                 log.error("job %r: run %s failed: %s", self._name, context.id, WORKER_LOST)
-                await self._worker.report_failure(hold, context, LockLost(WORKER_LOST))
+                failure = Failure(LockLost(WORKER_LOST))
+                await self._worker.reporter.report_failure(hold, context, failure)
 
     async def _request_run_at_start(self, defined_at: float) -> None:
         await self._worker.versions.wait_until(lambda state: True)
@@ -140,9 +142,9 @@ class ScheduledJob:
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
         watching = self._watch_duration(hold, context, schedule)
-        await self._worker.call(hold, context, watching)
+        await self._worker.caller.call(hold, context, watching)
         assert hold.call is not None
-        raised, error = hold.call.error, hold.error
+        raised, failure = hold.call.failure, hold.failure
         match hold.interruption:
             case None if raised is None:
                 elapsed_s = time.monotonic() - started
@@ -150,17 +152,16 @@ class ScheduledJob:
                 await self._record_done(hold)
             case None:
                 assert raised is not None
-                await self._record_failure(hold, context, raised)
+                await self._record_failure(hold, context, failure or raised)
             case StopReason.TIME_LIMIT:
                 limit_s = self._definition.time_limit_s
-                then = f", and then raised {describe(error)}" if error else ""
-                timeout = TimeoutError(f"the run exceeded its time limit of {limit_s:g} s{then}")
-                timeout.__cause__ = raised
+                message = f"the run exceeded its time limit of {limit_s:g} s"
+                timeout = Failure.of_time_limit(message, failure or raised)
                 await self._record_failure(hold, context, timeout)
             case StopReason.SHUTDOWN:
-                await self._record_interruption(hold, context, error)
-            case _ if error is not None:
-                await self._record_failure(hold, context, error)
+                await self._record_interruption(hold, context, failure)
+            case _ if failure is not None:
+                await self._record_failure(hold, context, failure)
             case _:  # the next holder of the lock treats it like the attempt of a dead worker
                 log.warning("job %r: run %s stopped after losing its lock", self._name, context.id)
 
@@ -174,46 +175,47 @@ class ScheduledJob:
         await self._worker.update_run(hold, finish)
 
     async def _record_interruption(
-        self, hold: LockHold, context: JobRun, error: BaseException | None
+        self, hold: LockHold, context: JobRun, failure: Failure | None
     ) -> None:
-        level = logging.INFO if error is None else logging.ERROR
         message = "job %r: run %s was interrupted and will restart"
-        log.log(level, message, self._name, context.id, exc_info=error)
-        if error is None:
+        if failure is None:
+            log.info(message, self._name, context.id)
             await self._worker.update_run(hold, JobState.refund)
             return
+        failure.log(message, self._name, context.id)
 
         def refund(state: JobState, run: DueRun) -> None:
             state.refund(run)
-            run.add_error(describe(error))
+            run.add_error(failure.text)
 
         context.will_retry = True
         try:
-            await self._store_error(hold, context, error, refund)
+            await self._store_error(hold, context, failure, refund)
         finally:
-            await self._worker.call_on_failure(hold, context, error)
+            await self._worker.reporter.call_on_failure(hold, context, failure)
 
-    async def _record_failure(self, hold: LockHold, context: JobRun, error: BaseException) -> None:
+    async def _record_failure(self, hold: LockHold, context: JobRun, failure: Failure) -> None:
         worker, attempts = self._worker, self._definition.attempts
         message = "job %r: attempt %d of %d failed for run %s"
-        log.error(message, self._name, context.attempt, attempts, context.id, exc_info=error)
+        failure.log(message, self._name, context.attempt, attempts, context.id)
         now, stands_down = self._clock.now(), False
 
         def fail(state: JobState, run: DueRun) -> None:
             nonlocal stands_down
-            state.fail(run, describe(error), now)
+            state.fail(run, failure.text, now)
             worker.placement.pass_on(state)
             context.will_retry = run in state.runs
             stands_down = self._must_stand_down(state, will_retry=context.will_retry)
 
         try:
-            await self._store_error(hold, context, error, fail)
+            await self._store_error(hold, context, failure, fail)
             if stands_down:
                 worker.fallback.begin()
         finally:  # even if the store is full
             is_problem = stands_down or not context.will_retry
-            report = worker.report_failure if is_problem else worker.call_on_failure
-            await report(hold, context, error)
+            reporter = worker.reporter
+            report = reporter.report_failure if is_problem else reporter.call_on_failure
+            await report(hold, context, failure)
 
     def _must_stand_down(self, state: JobState, *, will_retry: bool) -> bool:
         """Return whether to leave the job to another release, after a failed attempt."""
@@ -226,11 +228,11 @@ class ScheduledJob:
         return state.failed_attempts >= max(fewest, len(versions.peers()))
 
     async def _store_error(
-        self, hold: LockHold, context: JobRun, error: BaseException, change: RunChange
+        self, hold: LockHold, context: JobRun, failure: Failure, change: RunChange
     ) -> None:
         """Store an error with `change`, or in a record of its own if the run was taken over."""
         if not await self._worker.update_run(hold, change):
-            self._worker.record(hold, context, RunOutcome.FAILED, describe(error))
+            self._worker.reporter.record(hold, context, RunOutcome.FAILED, failure.text)
 
     async def _watch_duration(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
         """Enforce the time limit. Without one, warn about a run that delays the next run."""

@@ -11,8 +11,9 @@ import logging
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import Remnant, SingletonRun, StopReason
 from quorate.recipes.jobs.fleet.fallback import FALLBACK_FAILURES
-from quorate.recipes.jobs.running.invocation import describe
-from quorate.recipes.jobs.running.worker import LockHold, Worker
+from quorate.recipes.jobs.running.failure import Failure
+from quorate.recipes.jobs.running.lock_hold import LockHold
+from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, WORKER_LOST, DueRun, JobState
 
@@ -129,13 +130,13 @@ class Singleton:
             self._stop_at_shutdown(hold),
             self._reset_failures(hold),
         )
-        await self._worker.call(hold, context, *monitors)
-        error, reason = hold.error, hold.interruption
+        await self._worker.caller.call(hold, context, *monitors)
+        failure, reason = hold.failure, hold.interruption
         if hold.was_lost:
-            await self._worker.report_stopping_error(hold, context)
-            raise hold.loss() from error
-        if error is not None:
-            await self._report_failure(hold, context, error)
+            await self._worker.reporter.report_stopping_error(hold, context)
+            raise hold.loss()
+        if failure is not None:
+            await self._report_failure(hold, context, failure)
             return
         why = reason.value if reason else ""
         log.info("singleton %r stopped: %s", self._name, why or "the function returned")
@@ -146,16 +147,17 @@ class Singleton:
         await self._record_end(hold, RunOutcome.DONE, why)
 
     async def _report_failure(
-        self, hold: LockHold, context: SingletonRun, error: BaseException
+        self, hold: LockHold, context: SingletonRun, failure: Failure
     ) -> None:
         worker, is_stopping = self._worker, hold.interruption is not None
         sequel = "while it was stopping" if is_stopping else "and will be restarted"
-        log.error("singleton %r failed %s", self._name, sequel, exc_info=error)
+        failure.log("singleton %r failed %s", self._name, sequel)
         try:
-            failures = await self._record_end(hold, RunOutcome.FAILED, describe(error))
+            failures = await self._record_end(hold, RunOutcome.FAILED, failure.text)
         finally:  # even if the store is full
-            report = worker.call_on_failure if is_stopping else worker.report_failure
-            await report(hold, context, error)
+            reporter = worker.reporter
+            report = reporter.call_on_failure if is_stopping else reporter.report_failure
+            await report(hold, context, failure)
         # Each failure passes the job to the next worker, so all of them have had their turn.
         if not is_stopping and failures >= max(FALLBACK_FAILURES, len(self._versions.peers())):
             worker.fallback.begin()
@@ -188,7 +190,7 @@ class Singleton:
         return StopReason.PAUSED
 
     async def _stop_if_forbidden(self, hold: LockHold) -> None:
-        await self._worker.stop_function(hold, await self._until_forbidden())
+        await self._worker.caller.stop_function(hold, await self._until_forbidden())
 
     async def _stop_at_shutdown(self, hold: LockHold) -> None:
         await self._worker.stopping.wait()

@@ -13,9 +13,9 @@ from quorate._util.backoff import Backoff
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import ShardRun, StopReason
 from quorate.recipes.jobs.operations.lock_notes import annotate
-from quorate.recipes.jobs.running.invocation import describe
+from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.supervisor import RETRY_S
-from quorate.recipes.jobs.running.worker import LockHold, Worker
+from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.shards.shard_locks import (
     ShardNote,
     ShardQueues,
@@ -214,28 +214,26 @@ class Shard:
         run = ShardRun(hold.signal, asyncio.get_running_loop(), *place, self._admission)
         log.info("%s: starting", self._subject)
         since = clock.now()
-        await worker.call(hold, run, self._stop_when_asked(hold), self._recover(hold, note))
-        error, reason = hold.error, hold.interruption
+        await worker.caller.call(hold, run, self._stop_when_asked(hold), self._recover(hold, note))
+        failure, reason = hold.failure, hold.interruption
         if reason is not None or hold.was_lost:
             was_lost = hold.was_lost
-            await worker.report_stopping_error(hold, run)
+            await worker.reporter.report_stopping_error(hold, run)
             if was_lost or reason is None:
-                raise hold.loss() from error
+                raise hold.loss()
             log.info("%s stopped: %s", self._subject, reason.value)
             return None
-        if error is None:
+        if failure is None:
             return await self._stay(hold, run, note)
-        log.error("%s failed and will be restarted", self._subject, exc_info=error)
+        failure.log("%s failed and will be restarted", self._subject)
         self.has_worked = False
         self._setbacks.failures += 1
-        worker.record(hold, run, RunOutcome.FAILED, describe(error))
+        worker.reporter.record(hold, run, RunOutcome.FAILED, failure.text)
         failures = 1 if clock.now() > since + BACKOFF_MAX_S else note.failures + 1
         starts_at = time.time() + worker.spec.definition.retry_delay_s(failures)
-        await worker.report_failure(hold, run, error)
+        await worker.reporter.report_failure(hold, run, failure)
         note = self._passed_on(note) if note.failures else note
-        return replace(
-            note, failures=failures, error=storable(describe(error)), starts_at=starts_at
-        )
+        return replace(note, failures=failures, error=storable(failure.text), starts_at=starts_at)
 
     def _passed_on(self, note: ShardNote) -> ShardNote:
         """Return a note that asks the next worker to take the shard."""
@@ -249,7 +247,7 @@ class Shard:
         """Keep the lock after a return. Returns the note for a restart, if one is triggered."""
         # A new hold would have another token, and would stop what the function has left running.
         log.info("%s stopped: the function returned", self._subject)
-        self._worker.record(hold, run, RunOutcome.DONE, "the function returned")
+        self._worker.reporter.record(hold, run, RunOutcome.DONE, "the function returned")
         self._note_success()
         note = _without_failures(note)
         noting = asyncio.create_task(annotate(hold.signal, note=replace(note, has_returned=True)))
@@ -261,7 +259,7 @@ class Shard:
     async def _stop_when_asked(self, hold: LockHold) -> None:
         await self._stopping.wait()
         assert self._reason is not None
-        await self._worker.stop_function(hold, self._reason)
+        await self._worker.caller.stop_function(hold, self._reason)
 
     async def _recover(self, hold: LockHold, note: ShardNote) -> None:
         """Withdraw the failures once the function has run for a while."""

@@ -77,8 +77,10 @@ class ShardedJob:
             await asyncio.gather(*(task for _, task in self._shards.values()))
         except Exception, asyncio.CancelledError:
             shards = [task for _, task in self._shards.values()]
+            self._stop_all(StopReason.SHUTDOWN)
             for task in shards:
-                task.cancel()
+                if not task.cancelling():  # a second cancellation would end its grace period
+                    task.cancel()
             await asyncio.gather(*shards, return_exceptions=True)
             if not self._holds_shard():  # a thread cannot be cancelled
                 await self._admission.release()

@@ -119,6 +119,7 @@ def require_token(lock: Fenceable) -> None:
             f"lock must be a lock or a job's run, got {type(lock).__name__}; pass the lock itself, "
             "not its token or its name"
         )
+    getattr(lock, "_reject_forked_child", bool)()  # only a job's run has this method
     if lock.token <= 0:
         raise Fenced(f"lock {lock.name!r} is not held")
 

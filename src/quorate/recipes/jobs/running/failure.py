@@ -1,0 +1,90 @@
+"""Turns an exception of a user's function into text, by functions that cannot fail.
+
+An exception is the user's code too. Its `__str__` may raise, query a database or return a number,
+and its `__bool__` may return False. So only `on_failure` and the log get the exception itself.
+"""
+
+import asyncio
+import logging
+
+from quorate.store.api.errors import Fenced, LockLost
+
+log = logging.getLogger("quorate")
+
+
+class Failure:
+    """An exception that has left a user's function.
+
+    Attributes:
+        error: The exception, for `on_failure`.
+        is_cancellation: Whether the exception is a `CancelledError`.
+        is_loss: Whether the exception says that a lock was lost.
+        hidden: The failure that such a loss has replaced, as a fenced write in a `finally` does.
+        unhandled: The failure that was being handled when the function was cancelled. It may have
+            been passing through a `finally`, or the function may have been waiting for a retry.
+        text: The description for records and health problems, which includes `hidden`.
+    """
+
+    def __init__(self, error: BaseException) -> None:
+        self.error = error
+        self.is_cancellation = _is_cancellation(error)
+        self.is_loss = _is_loss(error)
+        self.hidden: Failure | None = None
+        self.unhandled: Failure | None = None
+        stops, behind = _look_behind_stops(error)
+        if stops and behind is not None:
+            if any(map(_is_cancellation, stops)):
+                self.unhandled = Failure(behind)
+            else:
+                self.hidden = Failure(behind)
+        self.text = describe(error)
+        if self.hidden is not None:
+            self.text += f", after {self.hidden.text}"
+        self._is_logged = False
+
+    @classmethod
+    def of_time_limit(cls, message: str, raised: Failure | None) -> Failure:
+        """Return the failure of a call that took too long, given what it raised when it ended."""
+        if raised is not None and not raised.is_cancellation:
+            message += f", and then raised {raised.text}"
+        timeout = TimeoutError(message)
+        timeout.__cause__ = None if raised is None else raised.error
+        return cls(timeout)
+
+    def log(self, message: str, *arguments: object, level: int = logging.ERROR) -> None:
+        """Log a message with the traceback, unless the failure has been logged before."""
+        if not self._is_logged:
+            self._is_logged = True
+            error = self.error  # `logging` would drop the traceback of a false exception
+            log.log(level, message, *arguments, exc_info=(type(error), error, error.__traceback__))
+
+
+def describe(error: BaseException) -> str:
+    """Return the class and the message of any exception, as text that every database accepts."""
+    try:
+        message = str.__str__(str(error))  # `__str__` may return a subclass with methods of its own
+    except BaseException:
+        message = "<exception str() failed>"
+    text = f"{type(error).__name__}: {message}".removesuffix(": ")
+    return text.replace("\0", "").encode(errors="replace").decode()
+
+
+def _is_cancellation(error: BaseException) -> bool:
+    return issubclass(type(error), asyncio.CancelledError)
+
+
+def _is_loss(error: BaseException) -> bool:
+    return issubclass(type(error), LockLost | Fenced)
+
+
+def _look_behind_stops(
+    error: BaseException | None,
+) -> tuple[list[BaseException], BaseException | None]:
+    """Return the losses and cancellations that end a chain of exceptions, and the one before."""
+    stops: list[BaseException] = []
+    while error is not None and (_is_loss(error) or _is_cancellation(error)):
+        if any(error is stop for stop in stops):  # a program can assign a cycle to `__context__`
+            return stops, None
+        stops.append(error)
+        error = error.__context__
+    return stops, error
