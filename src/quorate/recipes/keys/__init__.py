@@ -11,6 +11,7 @@ Read `core` first, because every recipe reaches the store through that module.
 | `outages` | reports mirrors and copies of objects that cannot reach the store |
 | `transaction` | `atomic` and `update`, by optimistic concurrency control |
 | `client_reads` | what an atomic function reads and writes through the client |
+| `paging` | reads a range of any length as one snapshot |
 | `key_queue` | lets the callers that conflict on a key retry one after the other |
 | `names` | converts between a name and the prefix of its keys |
 | `prefix_snapshot` | reads all keys with a prefix at one revision |

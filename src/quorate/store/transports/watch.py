@@ -335,8 +335,12 @@ class AsyncChangeStream(AsyncGenerator[Change]):
     """
 
     def __init__(
-        self, begin: Callable[[], WatchBuffer], end: Callable[[WatchBuffer], None]
+        self,
+        begin: Callable[[], WatchBuffer],
+        end: Callable[[WatchBuffer], None],
+        observe: Callable[[Change], None] | None = None,
     ) -> None:
+        self._observe = observe
         self._begin = begin
         self._end = end
         self._watch: WatchBuffer | None = None
@@ -393,6 +397,8 @@ class AsyncChangeStream(AsyncGenerator[Change]):
                 self._watch = None
             raise
         self._last_read = Position(change.revision, change.store_id)
+        if self._observe is not None:
+            self._observe(change)
         return change
 
     async def athrow(self, error: Any, *_: Any) -> Change:

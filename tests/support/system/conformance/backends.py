@@ -26,14 +26,24 @@ class Differences:
             `OutcomeUnknown` even if the service is back long before the timeout.
         may_revoke_leases: Whether a leader that resumes after a pause may revoke live leases. etcd
             does before version 3.4.31, and Debian 12 has an earlier one.
+        range_keys: How many keys an atomic function can both read as a range and rewrite.
+        too_many_keys: The size of a range that is too large for an atomic function.
     """
 
     unsupported: frozenset[Feature] = frozenset()
     has_sessions: bool = True
     may_revoke_leases: bool = False
+    range_keys: int = 4_000
+    too_many_keys: int = 10_001
 
 
-ETCD = Differences(unsupported=frozenset(Feature), has_sessions=False, may_revoke_leases=True)
+ETCD = Differences(
+    unsupported=frozenset(Feature),
+    has_sessions=False,
+    may_revoke_leases=True,
+    range_keys=120,
+    too_many_keys=130,
+)
 DIFFERENCES = {
     "folder": Differences(),
     "paxos": Differences(),

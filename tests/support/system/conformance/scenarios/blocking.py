@@ -36,6 +36,35 @@ async def the_blocking_client_has_keys_watches_and_transactions(stage: Stage) ->
     await asyncio.to_thread(program)
 
 
+async def a_blocking_atomic_function_is_repeated_if_its_range_has_changed(stage: Stage) -> None:
+    """A rival adds, changes and deletes a key, each time just before the function would commit."""
+
+    def program() -> list[int]:
+        prefix, counts = stage.prefix, []
+        with (
+            Client(stage.where, timeout=HANG_S) as client,
+            Client(stage.where, timeout=HANG_S) as rival,
+        ):
+            rival.put(prefix + "a", "")
+            changes = [
+                Key(prefix + "b").put(""),
+                Key(prefix + "a").put("1"),
+                Key(prefix + "b").delete(),
+            ]
+
+            @client.atomic
+            def book(t: Transaction) -> None:
+                counts.append(client.count(prefix=prefix))
+                if changes:
+                    rival.txn(then=[changes.pop(0)])
+                t.put(prefix + "c", "")
+
+            book()
+        return counts
+
+    assert await asyncio.to_thread(program) == [1, 2, 2, 1]
+
+
 async def threads_of_the_blocking_client_take_turns_beside_its_singleton(stage: Stage) -> None:
     client = Client(stage.where, timeout=HANG_S)
     tokens = []
