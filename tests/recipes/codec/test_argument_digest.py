@@ -6,10 +6,15 @@ import enum
 import functools
 import inspect
 import io
+import json
 import logging
+import os
 import secrets
 import socket
 import sqlite3
+import subprocess
+import sys
+import tempfile
 import threading
 import time
 from collections import OrderedDict, UserDict, deque
@@ -29,9 +34,12 @@ import pytest
 
 import quorate
 from quorate.recipes.codec.argument_digest import digest_of
+from support.paths import TESTS
+from support.recipes.generated_arguments import descriptions
 from support.recipes.objects import on_site
 from support.recipes.releases import record
 from support.recipes.retries import digest, is_retry, rejection
+from support.waiting import HANG_S
 
 NOON = datetime(2027, 1, 1, 12, tzinfo=UTC)
 Order = record("Order", guest=str, count=(int, 1))
@@ -126,6 +134,7 @@ def adder(amount):
         (Payment(5), Payment(5), Refund(5)),
         (Payment.Request(5), Payment.Request(5), Refund.Request(5)),
         (Payment, Payment, Refund),
+        (Payment.__init__, Payment.__init__, Money.__init__),
         (Money(5, "USD"), Money(5, "USD"), Money(5, "EUR")),
         (Amount(5), Amount("5.0"), with_attributes(Amount(5), currency="JPY")),
         (Form(a=1, b=2), Form(b=2, a=1), {"a": 1, "b": 2}),
@@ -253,10 +262,12 @@ def test_a_filled_value_counts_if_it_can_be_changed_in_place(factory, change):
 
 def test_the_extra_fields_and_private_attributes_of_a_model_count():
     class Form(pydantic.BaseModel, extra="allow"):
+        cents: int = pydantic.Field(0, alias="Cents")
         _user: str = ""
 
     assert is_retry(Form(item="tea"), Form(item="tea"))
     assert not is_retry(Form(item="tea"), Form(item="cake"))
+    assert not is_retry(Form(Cents=5, cents=0), Form(Cents=500, cents=0))
     other = Form()
     other._user = "ada"
     assert not is_retry(Form(), other)
@@ -319,6 +330,8 @@ def test_data_that_cannot_be_read_is_never_taken_for_a_retry(tmp_path):
     with (tmp_path / "order").open() as file:
         assert not is_retry(file, file)
         assert file.read() == "tea"
+    with tempfile.NamedTemporaryFile(dir=tmp_path) as wrapper:
+        assert not is_retry(wrapper, wrapper)
 
 
 def test_a_default_that_cannot_be_read_does_not_reject_a_retry():
@@ -360,10 +373,39 @@ def test_a_release_may_rename_a_parameter_or_add_one_with_a_default():
     assert later(5, "rent") != digest(5) != later(5, is_urgent=True)
 
 
+@pytest.mark.slow
+def test_two_calls_have_one_digest_exactly_if_their_data_is_equal_in_any_process(seeds):
+    """Two processes with different hashes of strings build different values from each description.
+
+    So the digest must depend on nothing but the description, and no two descriptions may share one.
+    A model has a second digest with its random id, which must match no other call either.
+    """
+    count = 3000
+
+    def digests_in_a_process(seed, variant):
+        program = "support.recipes.generated_arguments"
+        output = subprocess.check_output(
+            [sys.executable, "-m", program, *map(str, (seed, count, variant))],
+            env=os.environ | {"PYTHONPATH": str(TESTS), "PYTHONHASHSEED": str(variant)},
+            timeout=HANG_S,
+        )
+        return json.loads(output)
+
+    for seed in range(min(seeds(1), 10)):
+        data, owners = descriptions(seed, count), {}
+        assert len(set(data)) > count / 2
+        one, other = (digests_in_a_process(seed, variant) for variant in (1, 2))
+        for description, first, retry in zip(data, one, other, strict=True):
+            assert first[0] == retry[0], description
+            for value in first + retry:
+                assert owners.setdefault(value, description) == description
+        assert len({first[0] for first in one}) == len(set(data))
+
+
 def test_digests_never_change():
     """Later releases, and later versions of Python, compare their digests with stored ones."""
     values = [1.5, b"a", NOON, date(2027, 1, 1), UUID(int=1), {Credit.CASH}, {"a": Order("ada", 2)}]
-    pinned = [(162_459_677_103,), (812_476_521_125,), (529_750_278_738,), (244_900_139_950,)]
+    pinned = [(162_459_677_103,), (105_123_283_353,), (529_750_278_738,), (244_900_139_950,)]
     assert [digest(it).values for it in (5, values, Payment(5), Money(5))] == pinned
 
 

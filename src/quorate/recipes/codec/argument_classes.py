@@ -26,13 +26,13 @@ _CONTEXTS = frozenset({
     "aiohttp.BaseRequest", "django.HttpRequest", "falcon.Request", "litestar.ASGIConnection",
     "rest_framework.Request", "sanic.Request", "starlette.HTTPConnection",
     "tornado.HTTPServerRequest", "werkzeug.Request",
-    "asyncpg.Connection", "asyncpg.PoolConnectionProxy", "django.BaseConnectionHandler",
-    "django.BaseDatabaseWrapper", "django.ConnectionProxy", "requests.Session",
+    "asyncpg.Connection", "asyncpg.PoolConnectionProxy", "django.BaseDatabaseWrapper",
+    "django.ConnectionProxy", "requests.Session",
     "sqlalchemy.AsyncEngine", "sqlalchemy.AsyncSession", "sqlalchemy.async_scoped_session",
     "sqlalchemy.Engine", "sqlalchemy.Session", "sqlalchemy.scoped_session",
-    "sqlalchemy._SessionClassMethods", "sqlalchemy.async_sessionmaker",
+    "sqlalchemy.sessionmaker", "sqlalchemy.async_sessionmaker",
     "awslambdaric.LambdaContext", "celery.Task", "logging.LoggerAdapter", "pika.Channel",
-    "pika.Method",
+    "pika.Method", "quorate.RunContext",
 })  # fmt: skip
 """The web requests, sessions and other contexts of a call, by their packages and base classes."""
 _PRINTABLE_PACKAGES = frozenset({"datetime", "ipaddress", "pathlib", "uuid"})
@@ -51,8 +51,9 @@ class ArgumentClass:
 
     Attributes:
         name: The name without the module, which is `__main__` in one process and not in another.
+        bases: The package and the name of the class, and of each of its base classes.
         is_context: Whether the class is known to hold no data.
-        is_manager: Whether it is a context manager, other than a file.
+        is_manager: Whether it is a context manager.
         is_standard: Whether its name does not count, so that 5 equals `Decimal(5)`.
         printable: The base class whose `str` defines an instance, if there is one.
         has_fields: Whether the attributes of an instance are all of its data.
@@ -64,17 +65,16 @@ class ArgumentClass:
     def __init__(self, cls: Any) -> None:
         scope = cls.__qualname__.rpartition("<locals>.")[2].partition("[")[0].rpartition(".")[0]
         self.name = f"{scope}.{stable_name(cls)}".lstrip(".")
-        self._bases = {f"{_package(base)}.{base.__name__}" for base in cls.__mro__}
-        self.is_context = not self._bases.isdisjoint(_CONTEXTS)
-        is_manager = hasattr(cls, "__enter__") or hasattr(cls, "__aenter__")
-        self.is_manager = is_manager and not hasattr(cls, "seek")
+        self.bases = {f"{_package(base)}.{base.__name__}" for base in cls.__mro__}
+        self.is_context = not self.bases.isdisjoint(_CONTEXTS)
+        self.is_manager = hasattr(cls, "__enter__") or hasattr(cls, "__aenter__")
         self.is_standard = _package(cls) in _STANDARD_PACKAGES and not is_record(cls)
         self.printable = next(
             (it for it in cls.__mro__ if _package(it) in _PRINTABLE_PACKAGES), None
         )
         self.is_named_tuple = is_record(cls) and issubclass(cls, tuple)
         self._is_mapped = hasattr(cls, "_sa_class_manager")
-        self.has_fields = is_record(cls) or self._is_mapped
+        self.has_fields = is_record(cls) or self._is_mapped or "django.Model" in self.bases
         self._is_model = is_pydantic_model(cls)
         self._slots = [
             name
@@ -103,8 +103,13 @@ class ArgumentClass:
         for name in *self._slots, *self.defaults:
             if name not in found:
                 found[name] = getattr(value, name, ABSENT)
+        if "django.Model" in self.bases:  # a related row without a primary key is in no column
+            related = found.pop("_state").fields_cache
+            found |= {name: row for name, row in related.items() if row and row.pk is None}
         if self._is_model:
-            found |= (value.__pydantic_private__ or {}) | (value.__pydantic_extra__ or {})
+            found |= value.__pydantic_private__ or {}
+            if value.model_extra:  # a name in it may also be that of a field with an alias
+                found["model_extra"] = value.model_extra
         return {name: part for name, part in found.items() if name not in self.ignored}
 
     def is_filled(self, value: Any, name: str, part: object) -> bool:
@@ -126,14 +131,9 @@ class ArgumentClass:
         """
         if self._is_mapped:
             return value._sa_instance_state.identity
-        if "django.QuerySet" in self._bases:
+        if "django.QuerySet" in self.bases:
             return value.query.sql_with_params()
-        if "django.Model" not in self._bases:
-            return None
-        if not value._state.adding:
-            return [value.pk]
-        unsaved = {name: it for name, it in value._state.fields_cache.items() if it and not it.pk}
-        return vars(value) | {"_state": unsaved}
+        return [value.pk] if "django.Model" in self.bases and not value._state.adding else None
 
 
 @functools.lru_cache(maxsize=1024)

@@ -142,10 +142,10 @@ class _Writer:
             return content
         if content or kind.has_fields:
             return kind.name + content + self.fields(self._attributes(value, kind))
-        if not kind.is_manager or self._is_in_manager:
+        if not kind.is_manager or self._is_in_manager or hasattr(value, "seek"):
             return kind.name + self._text(self._state(value, kind))
         # A context manager around something that cannot be saved is a connection, a pool or a lock.
-        # Any other object keeps its data: an order with a lock still has an amount.
+        # A file has data, and so has any other object: an order with a lock still has an amount.
         self._is_in_manager, suspects = True, dict(self.suspects)
         try:
             return kind.name + self._text(self._state(value, kind))
@@ -158,7 +158,7 @@ class _Writer:
     def _items(self, value: Any, kind: ArgumentClass) -> str:
         if isinstance(value, dict | frozendict | MappingProxyType):
             # The `items` of Django's `QueryDict` has only the last value of each key.
-            items = dict.items(value) if isinstance(value, dict) else value.items()
+            items = dict.items(value) if issubclass(type(value), dict) else value.items()
             return _unordered(f"{self._text(key)}:{self._text(item)}" for key, item in items)
         if isinstance(value, set | frozenset):
             return "set" + _unordered(map(self._text, value))
@@ -182,7 +182,9 @@ class _Writer:
             body = (
                 (code.co_code, code.co_consts, code.co_names) if code.co_name == "<lambda>" else ()
             )
-            return code.co_name, body, cells, value.__defaults__, value.__kwdefaults__
+            return code.co_qualname, body, cells, value.__defaults__, value.__kwdefaults__
+        if "numpy.ndarray" in kind.bases:
+            value = value.copy(order="C")  # the order in memory is no data
         reduce = copyreg.dispatch_table.get(type(value))
         saved: Any = reduce(value) if reduce else value.__reduce_ex__(4)
         if isinstance(saved, str):  # the name of a global
@@ -202,7 +204,7 @@ def _scalar(value: Any, kind: ArgumentClass) -> str | None:
     if isinstance(value, int):
         return hex(value)
     if isinstance(value, bytes | bytearray | memoryview):
-        return f"b'{value.hex()}'"
+        return f"b'{hashlib.blake2b(bytes(value)).hexdigest()}'"
     if isinstance(value, datetime) and value.utcoffset() is not None:
         return f"instant'{value - datetime.fromtimestamp(0, UTC)}'"
     if kind.printable:
