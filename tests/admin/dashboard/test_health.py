@@ -10,12 +10,19 @@ from quorate.admin.dashboard.health import Examiner, health_of
 from quorate.admin.doctor.findings import Examination, Finding, FindingCode
 
 
-def test_the_verdict_is_green_exactly_if_the_doctor_exits_with_zero() -> None:
+def test_the_verdict_is_green_only_if_the_doctor_exits_with_zero_and_jobs_are_known_to_work() -> (
+    None
+):
     """Each kind of finding is tried as a problem, and as a warning."""
+    not_working = {
+        FindingCode.JOB_FAILING,
+        FindingCode.JOB_IN_GRACE_PERIOD,
+        FindingCode.JOB_WORKERS_UNKNOWN,
+    }
     for code in FindingCode:
         for is_warning in (False, True):
             verdict = health_of(Examination([Finding(code, "", "", is_warning)], True))
-            assert (verdict.tone == "good") == is_warning, code
+            assert (verdict.tone == "good") == (is_warning and code not in not_working), code
 
 
 @pytest.mark.parametrize("cause", ["roles", "age"])
@@ -34,7 +41,7 @@ def test_an_outdated_verdict_is_not_green_while_the_next_examination_hangs(
         examiner = Examiner(unused)
         found = [await examiner.latest(unused, "all up") for _ in range(2)]
         if cause == "age":
-            monkeypatch.setattr(health, "AGE_MAX_S", 0)
+            monkeypatch.setattr(health, "GREEN_AGE_MAX_S", 0)
         found.append(await examiner.latest(unused, "one down" if cause == "roles" else "all up"))
         examiner.stop()
         return [health_of(each).word for each in found]

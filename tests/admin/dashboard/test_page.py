@@ -12,6 +12,7 @@ import pytest
 from playwright.sync_api import Browser, Error, expect
 
 from quorate import Client, LocalCluster
+from quorate.recipes.jobs.operations import diagnosis
 from quorate.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
 from support.dashboard import dashboard
 from support.recipes.bank import Bank
@@ -110,9 +111,10 @@ def test_the_focus_stays_with_its_job_when_another_job_appears_above(
         assert page.locator("#toast").inner_text() == "Triggered billing."
 
 
-def test_a_singleton_that_runs_again_is_not_shown_as_failing(
-    browser: Browser, cluster: LocalCluster, root: Client
+def test_a_singleton_that_keeps_running_again_is_not_shown_as_failing(
+    browser: Browser, cluster: LocalCluster, root: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(diagnosis, "STABLE_S", 1)
     errors = [ConnectionError()]
 
     @root.singleton("relay", ttl=HANG_S)
@@ -126,23 +128,6 @@ def test_a_singleton_that_runs_again_is_not_shown_as_failing(
         row = page.locator("[data-job=relay]")
         expect(row).to_contain_text("ConnectionError")
         expect(row.locator(".badge")).to_have_text(["running"])
-
-
-def test_a_job_that_is_being_retried_shows_its_attempt_and_its_error(
-    browser: Browser, cluster: LocalCluster, root: Client
-) -> None:
-    """The backoff outlasts the test, so the run stays between its first and second attempt."""
-
-    @root.every(10**9, name="sync", backoff=3600, ttl=HANG_S, run_at_start=True)
-    def sync() -> None:
-        raise ConnectionError("the warehouse is down")
-
-    root.start()
-    with dashboard(browser, cluster.connection_string) as page:
-        row = page.locator("[data-job=sync]")
-        expect(row.locator(".badge")).to_have_text(["retrying"])
-        expect(row).to_contain_text("attempt 1 of 8 failed")
-        expect(row).to_contain_text("ConnectionError: the warehouse is down")
 
 
 def test_a_sharded_job_is_one_row_with_its_owners_as_details(

@@ -99,24 +99,25 @@ class Pages(TestCase):
         assert browser.post(LIST, PAUSE).status_code == 403
         self.assert_unchanged()
 
-    def test_a_row_says_that_a_job_is_retried_and_that_its_workers_are_unknown(self):
+    def test_a_row_says_that_a_job_is_retried_and_that_it_has_no_worker(self):
         retried = {"retrying": True, "attempt": 3, "error": "OSError: <full>"}
-        job = replace(client.jobs.list()[0], workers=None, **retried)
+        job = replace(client.jobs.list()[0], state="no worker", **retried)
         with mock.patch.object(quorate.Jobs, "list", return_value=[job]):
             page = self.log_in("view_job").get(LIST)
-        for text in "attempt 3 of 8 failed", "OSError: &lt;full&gt;", "workers unknown":
+        for text in "attempt 3 of 8 failed", "OSError: &lt;full&gt;", "no worker":
             self.assertContains(page, text)
         self.assertNotContains(page, "idle")
 
     def test_a_sharded_job_is_one_row_and_its_page_lists_the_owners(self):
         owner = quorate.Holder("web1", 7, 0.0)
         shards = [quorate.ShardStatus(shard=number, holder=owner) for number in range(3)]
-        job = replace(client.jobs.list()[0], shards=(*shards, quorate.ShardStatus(shard=3)))
+        shards.append(quorate.ShardStatus(shard=3, state="not running"))
+        job = replace(client.jobs.list()[0], shards=tuple(shards))
         with mock.patch.object(quorate.Jobs, "list", return_value=[job]):
             browser = self.log_in("view_job")
             self.assertContains(browser.get(LIST), "4 shards", count=1)
             page = browser.get(f"{LIST}{urllib.parse.quote(quote(NAME))}/change/")
-        for text in "web1:7", "0-2", "no owner":
+        for text in "web1:7", "0-2", "not running":
             self.assertContains(page, text)
 
     def test_a_change_needs_post_a_csrf_token_and_a_known_action(self):

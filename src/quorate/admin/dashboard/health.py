@@ -18,6 +18,8 @@ INTERVAL_S = 5.0
 """The delay between two examinations, unless the replicas' roles change in the meantime."""
 AGE_MAX_S = 30.0
 """The age at which an examination no longer counts, as after the page has been hidden."""
+GREEN_AGE_MAX_S = 12.0
+"""The same for one that has found no problem. The next may hang because the store does."""
 WAIT_S = 0.5
 """How long a response waits for a new examination. The charts must not wait for a slow one."""
 
@@ -29,8 +31,14 @@ _OUTAGES = {
     FindingCode.DIVERGED: "Diverged",
     FindingCode.TOO_MANY_FAULTS: "Too many faults",
 }
-_OF_PROGRAMS = ("job_", "run_", "outbox_", "transaction_", "object_")
+_OF_PROGRAMS = ("job_", "run_", "fence_", "outbox_", "transaction_", "object_")
 """The prefixes of the codes of those problems that leave the store itself intact."""
+_JOB_WARNINGS = {
+    FindingCode.JOB_FAILING: "Needs attention",
+    FindingCode.JOB_IN_GRACE_PERIOD: "Grace period",
+    FindingCode.JOB_WORKERS_UNKNOWN: "Workers unknown",
+}
+"""The warnings which say that a job is not known to work, although nobody has paused it."""
 
 
 class Health(msgspec.Struct, frozen=True):
@@ -42,12 +50,15 @@ class Health(msgspec.Struct, frozen=True):
 
 
 def health_of(examination: Examination | None) -> Health:
-    """Return the verdict. It is green exactly if `quorate doctor` would exit with 0."""
+    """Return the verdict. It is green only if `quorate doctor` would exit with 0."""
     if examination is None:
         return Health("Checking", "plain")
     findings = sorted(examination.findings, key=lambda finding: finding.is_warning)
     codes = {finding.code for finding in findings if not finding.is_warning}
     if not codes:
+        for code, word in _JOB_WARNINGS.items():
+            if any(finding.code is code for finding in findings):
+                return Health(word, "warn", findings)
         return Health("Healthy", "good", findings)
     for code, word in _OUTAGES.items():
         if code in codes:
@@ -86,7 +97,8 @@ class Examiner:
         if (task := self._task) is not None and task.done():
             self._task = None
             self._latest = task.result()
-        return self._latest if time.monotonic() - self._ended_at < AGE_MAX_S else None
+        age_max_s = GREEN_AGE_MAX_S if health_of(self._latest).tone == "good" else AGE_MAX_S
+        return self._latest if time.monotonic() - self._ended_at < age_max_s else None
 
     def stop(self) -> None:
         """Cancel the examination that is running. The next call of `latest` starts another."""

@@ -10,7 +10,7 @@ from quorate._util.decoding import TIMESTAMP_MAX
 from quorate.recipes.locks.lock_queue import Holder
 
 STABLE_S = 15.0
-"""How long a restarted singleton must run before it counts as recovered."""
+"""How long a singleton or a shard must run before it counts as recovered."""
 
 
 class JobKind(StrEnum):
@@ -89,6 +89,8 @@ class ShardStatus(msgspec.Struct, frozen=True, kw_only=True):
         failures: How many times in a row the function has failed, in whichever process. It is 0
             again once the function has run for 15 seconds.
         error: The latest of those failures; otherwise empty.
+        state: A word for what is happening to the shard; see `JobStatus`.
+        cause: Why the shard is not working; empty if it is running or idle.
     """
 
     shard: int
@@ -96,6 +98,8 @@ class ShardStatus(msgspec.Struct, frozen=True, kw_only=True):
     running_since: datetime | None = None
     failures: int = 0
     error: str = ""
+    state: str = ""
+    cause: str = ""
 
 
 class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
@@ -127,6 +131,12 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
             It is empty once a run has succeeded.
         shards: The shards of a sharded job, in order; empty for any other job. Such a job is
             running if any shard is, and has the `failures` and the `error` of its worst shard.
+        state: A word for what is happening to the job: "running", "idle", "overdue", "paused",
+            "no worker", "blocked", "grace period", "locked out", "not running", "retrying",
+            "failed" or "workers unknown". A sharded job has the state of its worst shard.
+        cause: Why the job is not working, in the words of the log, of health and of the doctor.
+            It is empty if the job is running or idle.
+        remedy: Human-readable advice on what to do about that cause.
     """
 
     name: str
@@ -147,6 +157,9 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     retrying: bool = False
     error: str = ""
     shards: tuple[ShardStatus, ...] = ()
+    state: str = ""
+    cause: str = ""
+    remedy: str = ""
 
 
 def job_argument(name: str, namespace: str) -> str:

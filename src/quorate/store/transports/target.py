@@ -3,8 +3,9 @@
 import enum
 import math
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from types import MappingProxyType
+from typing import NamedTuple
 
 from quorate.store.api.errors import Unsupported
 from quorate.store.api.published_revision import StoreRevision
@@ -30,6 +31,21 @@ class StoreAccess(enum.Enum):
     """Leaves a copy alone until the client's first write, and otherwise records expiries."""
     INSPECT = enum.auto()
     """Records nothing. The client must not write."""
+
+
+class Failover(NamedTuple):
+    """A crash, a failover or a restore of the database, whose effects are not over yet.
+
+    Attributes:
+        is_pending: Whether no program has used the store since, so no grace period has begun.
+            Until then, a clean restart looks the same.
+        grace_left_s: The seconds for which the store still grants no new lock.
+        is_renewed: Returns whether the lease with an id has been granted or renewed since.
+    """
+
+    is_pending: bool
+    grace_left_s: float
+    is_renewed: Callable[[int], bool]
 
 
 class StoreTarget(ABC):
@@ -109,6 +125,10 @@ class StoreTarget(ABC):
     async def clocks(self, timeout_s: float) -> list[float]:
         """Return the wall-clock time of each server that reports it, in seconds since 1970."""
         return []
+
+    def failover(self) -> Failover | None:
+        """Return what the latest read has shown of a failover that still affects locks."""
+        return None
 
     # For commands.
 

@@ -8,10 +8,11 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate import AsyncClient, JobKind, JobStatus, OutcomeUnknown, RunOutcome, UsageError
+from quorate import AsyncClient, Item, JobKind, JobStatus, OutcomeUnknown, RunOutcome, UsageError
 from quorate.recipes.jobs import scheduler
-from quorate.recipes.jobs.fleet.roster import Roster, Version
+from quorate.recipes.jobs.fleet.roster import Version
 from quorate.recipes.jobs.operations import control
+from quorate.recipes.jobs.operations.observation import JobLocks, observe
 from quorate.recipes.jobs.storage import repository
 from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState, as_datetime
 from support.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
@@ -135,7 +136,10 @@ STATE_KEY = "quorate/jobs/report/state"
 def status_of(**fields: Any) -> JobStatus:
     """The status of a job whose lock is held with the token 5."""
     state = msgspec.structs.replace(STATE, **fields)
-    return control._status(state, [], Roster(""), {"report": mock.Mock(token=5)}, [])
+    key = Item(b"quorate/locks/report/1", b'{"token": 5}', 1, 1, 1, 1)
+    core = mock.Mock(namespace="", target=mock.Mock(complete_ids=(), restart_ids=()))
+    core.target.failover.return_value = None
+    return asyncio.run(observe(core, state, ["worker"], JobLocks(key, 0))).status
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ async def test_a_failing_job_is_never_shown_as_idle_and_never_without_its_error(
         await asyncio.sleep(1)
         status = await office.status()
         assert "idle" not in _job_row(status)[2]
-        assert _remarks(status)[0] == "ConnectionError: the database is down"
+        assert _remarks(status)[0] == "failed with ConnectionError: the database is down"
         assert not any("no worker" in remark for remark in _remarks(status))
         progress.add(summarize(status).progress)
         outcomes.add(status.last_run and status.last_run.outcome)

@@ -246,7 +246,7 @@ async def test_a_shard_looks_for_another_number_after_it_has_got_its_lock(world:
         assert len(fleet.calls) == 2
         (problem,) = fleet.clients["a"].health().problems
         assert "indexer/shards-3/0" in problem.cause
-        assert "incomplete" in _job_row(await fleet.status())[2]
+        assert "indexer/shards-3/0" in (await fleet.status()).cause
     await eventually(lambda: fleet.loads == [2])
     assert not fleet.clients["a"].health().problems
 

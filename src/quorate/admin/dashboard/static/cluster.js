@@ -8,9 +8,11 @@ import { badge, code, empty, heading, more, note, prose } from "./widgets.js";
 
 const INTERVAL_MS = 1000;
 const FINDINGS_SHOWN = 3;
+const CHECKING = { word: "Checking", tone: "plain", findings: [] };
 
 export class Cluster {
   #showsAll = false;
+  #health = CHECKING;
   #traffic = new Traffic();
   #poller = new Poller("cluster", INTERVAL_MS, (response) => this.#show(response));
 
@@ -19,9 +21,13 @@ export class Cluster {
   }
 
   #show({ data, error }) {
-    const { word, tone, findings } = error ? disconnection(error) : data.health;
-    document.body.classList.toggle("disconnected", Boolean(error));
-    document.title = `${word} · Quorate`;
+    // A response is often slow because of the very problem that the header shows, so that stays.
+    if (error?.code !== "PENDING") this.#health = error ? disconnection(error) : data.health;
+    else if (this.#health.tone === "good" || document.hidden) this.#health = CHECKING;
+    const { word, tone, findings } = this.#health;
+    document.body.classList.toggle("outdated", Boolean(error));
+    document.body.classList.toggle("disconnected", word === "Disconnected");
+    document.title = document.hidden ? "Quorate" : `${word} · Quorate`;
     render($("#health"), badge(word, tone));
     render($("#alerts"), this.#alerts(findings, tone));
     if (error) return;

@@ -23,12 +23,12 @@ export class Jobs extends Panel {
     return format.plural(jobs.length, "job") + (failing ? `, ${failing} failing` : "");
   }
 
-  content(jobs) {
+  content(jobs, isOld) {
     if (!jobs.length) return this.none("jobs", "lock", "Define one with ", code("@client.cron"), ", and start a worker.");
-    return table(HEADINGS, jobs.map((job) => this.#rows(job)));
+    return table(HEADINGS, jobs.map((job) => this.#rows(job, isOld)));
   }
 
-  #rows({ status, summary, runs, may_control }) {
+  #rows({ status, summary, runs, may_control }, isOld) {
     const isOpen = this.#opened === status.name;
     const onclick = () => {
       this.#opened = isOpen ? null : status.name;
@@ -37,15 +37,17 @@ export class Jobs extends Panel {
     const name = html("button", { class: "disclosure", "aria-expanded": `${isOpen}`, onclick }, status.name);
     const last = status.last_run;
     const outcome = last?.outcome === "failed" ? failedText(status.failures) : last?.outcome;
-    // The reason of a skipped run must not be the only explanation of a job that is failing.
-    const error = summary.error !== last?.reason && html("small", { title: summary.error }, summary.error);
+    const remarks = summary.remarks.map((remark) => html("small", { class: "cause" }, remark));
+    const state = isOld
+      ? [badge("unknown"), note(`last seen: ${summary.labels.map(({ text }) => text).join(", ")}`)]
+      : [stateOf(summary), note(summary.progress)];
     const cells = [
       [name, note(scheduleOf(status))],
-      [stateOf(summary), note(summary.progress), error, note(workersOf(status))],
+      [state, remarks, note(workersOf(status))],
       bars(runs),
       last && [`${outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
       status.next_time && [dueText(status.next_time), note(format.clock(status.next_time, { timeZoneName: "short" }))],
-      this.#buttons(status, may_control),
+      this.#buttons(status, summary, may_control),
     ];
     return [
       row(status.name, cells, { "data-job": status.name }),
@@ -53,7 +55,7 @@ export class Jobs extends Panel {
     ];
   }
 
-  #buttons(status, mayControl) {
+  #buttons(status, summary, mayControl) {
     const { name, paused, workers } = status;
     const button = (label, action, confirmation) =>
       html("button", {
@@ -67,7 +69,7 @@ export class Jobs extends Panel {
     return html(
       "div",
       { class: "buttons" },
-      canTrigger(status) && button("Trigger", "trigger-job", triggered),
+      summary.can_trigger && button("Trigger", "trigger-job", triggered),
       paused ? button("Resume", "resume-job", `Resumed ${name}.`) : button("Pause", "pause-job", `Paused ${name}.`),
     );
   }
@@ -87,12 +89,6 @@ export class Jobs extends Panel {
   }
 }
 
-// A trigger only restarts a singleton or a shard that has returned, or that is waiting after a failure.
-const canTrigger = ({ kind, paused, running_since, workers, shards }) =>
-  shards.length
-    ? !paused && shards.some((shard) => shard.holder && !shard.running_since)
-    : kind !== "singleton" || !(paused || running_since || workers === 0);
-
 function scheduleOf({ kind, schedule, tz, shards }) {
   if (shards.length) return format.plural(shards.length, "shard");
   if (kind === "singleton") return kind;
@@ -107,7 +103,6 @@ const stateOf = ({ labels }) => labels.map(({ text, tone }) => badge(text, tone)
 
 function workersOf({ holder, running_since, workers }) {
   if (holder) return `${running_since ? "on" : "lock held by"} ${format.processName(holder)}`;
-  if (workers === null && !running_since) return "You may not see the workers.";
   return workers > 0 && format.plural(workers, "worker");
 }
 
@@ -132,10 +127,10 @@ function bars(runs) {
 }
 
 function owners(groups) {
-  const rows = groups.map(({ owner, label, count, shards, error }) =>
-    row(`${owner} ${shards}`, [owner, badge(label.text, label.tone), `${count}`, shards, error]),
+  const rows = groups.map(({ owner, label, count, shards, cause }) =>
+    row(`${owner} ${shards}`, [owner, badge(label.text, label.tone), `${count}`, shards, cause]),
   );
-  return rows.length > 0 && table(["Owner", "State", "Count", "Shards", "Error"], rows);
+  return rows.length > 0 && table(["Owner", "State", "Count", "Shards", "Cause"], rows);
 }
 
 function history(runs) {

@@ -11,7 +11,7 @@ const ACCESS_ERRORS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED:
 const explain = ({ code, message }) => (code in ACCESS_ERRORS ? `${ACCESS_ERRORS[code]}: ${message}` : message);
 
 /**
- * A subclass names its view, which is also the id of its section, and implements `content(data)`.
+ * A subclass names its view, which is also the id of its section, and implements `content(data, isOld)`.
  * It may implement `summary(data)`, `controls()`, `isEmpty(data)` and `parameters()`.
  */
 export class Panel {
@@ -66,7 +66,7 @@ export class Panel {
       this.element,
       heading(this.title, html("small", {}, data && this.summary(data)), this.controls()),
       html("p", { class: "problem" }, problem),
-      html("div", { class: error ? "content stale" : "content" }, data && this.content(data)),
+      html("div", { class: error ? "content stale" : "content" }, data && this.content(data, Boolean(error))),
     );
   }
 

@@ -87,6 +87,12 @@ class Roster:
         """Return the ids of the live workers of several versions that the user may see."""
         return {worker for version in versions for worker in self.workers_of(version) or ()}
 
+    def known_workers_of(self, versions: Iterable[Version]) -> set[str] | None:
+        """Return the ids of a job's workers; None if the user sees none, but may not see all."""
+        versions = [version for version in versions if not version.is_waiting]
+        is_complete = all(self.workers_of(version) is not None for version in versions)
+        return self.all_workers_of(versions) or (set() if is_complete else None)
+
     def apply(self, key: bytes, exists: bool) -> str | None:
         """Note that a key was written or deleted. For a registration, returns the worker's id."""
         parts = key.split(b"/")

@@ -119,6 +119,10 @@ class JobVersions:
         )
         return self._roster.all_workers_of({mine, *same})
 
+    def workers(self) -> set[str] | None:
+        """The ids of the job's live workers, whatever their definition, if that is known."""
+        return self._roster.known_workers_of(self._versions.values())
+
     def is_active(self, state: JobState) -> bool:
         """Whether this worker's version is the active one, so that it may start runs."""
         return state.definition == self._mine.definition and not self.taken_name

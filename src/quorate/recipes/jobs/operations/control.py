@@ -1,41 +1,39 @@
 """Operator actions on jobs: list, trigger, pause, resume and forget."""
 
 import asyncio
+import bisect
 import logging
 import secrets
-import time
 from collections import defaultdict
 from collections.abc import Callable, Mapping
-from datetime import datetime
 
 import msgspec
 
-from quorate._util.decoding import TIMESTAMP_MAX, decode_valid
+from quorate._util.decoding import decode_valid
 from quorate.errors import BadMessage, UsageError
 from quorate.recipes.jobs.fleet.roster import Roster, Version
-from quorate.recipes.jobs.shards.shard_locks import ShardEntry, ShardQueues
+from quorate.recipes.jobs.operations.observation import JobLocks, observe
+from quorate.recipes.jobs.shards.shard_locks import ShardQueues
 from quorate.recipes.jobs.status import (
-    STABLE_S,
     JobKind,
     JobStatus,
     RunOutcome,
     RunRecord,
-    ShardStatus,
 )
 from quorate.recipes.jobs.storage.repository import (
     HISTORY_MAX,
     JobRepository,
     decode_state,
 )
-from quorate.recipes.jobs.storage.state import JobState, as_datetime
+from quorate.recipes.jobs.storage.state import JobState
 from quorate.recipes.jobs.storage.wall_clock import WallClock
 from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.keys.names import name_in
+from quorate.recipes.keys.names import key_prefix, name_in
 from quorate.recipes.keys.prefix_snapshot import snapshot, visible_parts, visible_snapshot
-from quorate.recipes.locks.lock_queue import QueueEntry, list_queues
 from quorate.store.api.errors import OutcomeUnknown, PermissionDenied
-from quorate.store.api.items import Change, Item
-from quorate.store.api.key_layout import JOBS_PREFIX, RUNS_PREFIX
+from quorate.store.api.items import Change, Item, KeyEvent
+from quorate.store.api.key_layout import JOBS_PREFIX, LOCKS_PREFIX, RUNS_PREFIX
+from quorate.store.api.values import prefix_end
 
 log = logging.getLogger(__name__)
 
@@ -54,10 +52,9 @@ class JobControl:
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
         """Return the jobs like `statuses`, each with up to `limit` records, newest first."""
         # The locks come first. Otherwise a run that ends now would have neither holder nor record.
-        queues = await list_queues(self._core, self._timeout)
+        locks = _Locks(await visible_parts(self._core, LOCKS_PREFIX, self._timeout))
         items, roster = await self._read_jobs()
         records = _items(await visible_snapshot(self._core, RUNS_PREFIX, self._timeout))
-        holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = defaultdict[bytes, list[tuple[bytes, bytes]]](list)
         for key, item in items.items():
             folders[key[: key.rindex(b"/") + 1]].append((key, item.value))
@@ -75,33 +72,29 @@ class JobControl:
                 state.name = name_in(key)  # permissions apply to the key, and not to the value
                 latest = keys.records_in(item, records, limit)
                 versions = decode_valid(folders[keys.versions], Version)
-                status = _status(state, versions, roster, holders, latest)
-                if state.definition.shards:
-                    status = await self._with_shards(status, state.definition.shards)
+                status = await self._status(state, versions, roster, locks, latest)
                 histories.append((status, latest))
         return sorted(histories, key=lambda history: history[0].name)
 
-    async def _with_shards(self, job: JobStatus, count: int) -> JobStatus:
-        """Add to the status of a sharded job what the locks of its shards say."""
-        workers = job.workers
+    async def _status(
+        self,
+        state: JobState,
+        versions: list[Version],
+        roster: Roster,
+        locks: _Locks,
+        latest: list[RunRecord],
+    ) -> JobStatus:
+        if state.failures and not state.last_error:  # Quorate 0.1.0 has left it only in the record
+            errors = (record.reason for record in latest if record.outcome is RunOutcome.FAILED)
+            state.last_error = next(errors, "")
+        workers = roster.known_workers_of(versions)
         try:
-            queues = ShardQueues(job.name, count)
-            queues.apply(await snapshot(self._core, queues.prefix, self._timeout))
-            shards = tuple(_shard_status(n, queues.entries(n)) for n in range(count))
+            _, status = await observe(self._core, state, workers, locks.of(state))
         except PermissionDenied, UsageError:  # the latter if the name is too long for a lock
-            shards, workers = tuple(ShardStatus(shard=n) for n in range(count)), None
-        worst = max(shards, key=lambda shard: shard.failures)
-        starts = (shard.running_since for shard in shards if shard.running_since)
-        return msgspec.structs.replace(
-            job,
-            shards=shards,
-            holder=None,  # all workers share the lock of the job
-            workers=workers,
-            running_since=min(starts, default=None),
-            next_time=None,
-            failures=worst.failures,
-            error=f"shard {worst.shard}: {worst.error}" if worst.failures else "",
-        )
+            _, status = await observe(self._core, state, workers, None)
+        modules = {version.module for version in versions if roster.workers_of(version)} - {""}
+        last_run = latest[0] if latest else None
+        return msgspec.structs.replace(status, last_run=last_run, modules=tuple(sorted(modules)))
 
     async def _read_jobs(self) -> tuple[dict[bytes, Item], Roster]:
         """Return the states and versions that the user may see, and the registrations."""
@@ -143,7 +136,7 @@ class JobControl:
             stored = {
                 key: item.value for key, item in items.items() if key.startswith(keys.versions)
             }
-            workers = _count_workers(decode_valid(stored.items(), Version), roster)
+            workers = roster.known_workers_of(decode_valid(stored.items(), Version))
             if workers is None:
                 raise UsageError(
                     f"cannot tell whether job {job!r} has workers; use a user that may see all "
@@ -177,88 +170,35 @@ def _items(*snapshots: Change) -> dict[bytes, Item]:
     return {key: item for snapshot in snapshots for key, item, _ in snapshot.events if item}
 
 
-def _count_workers(versions: list[Version], roster: Roster) -> int | None:
-    """Return the number of a job's workers; None if the user sees none, but may not see all."""
-    versions = [version for version in versions if not version.is_waiting]
-    is_complete = all(roster.workers_of(version) is not None for version in versions)
-    return len(roster.all_workers_of(versions)) or (0 if is_complete else None)
+class _Locks:
+    """The keys of all locks that the user may read, from snapshots by prefix."""
+
+    def __init__(self, parts: Mapping[bytes, Change]) -> None:
+        self._readable = tuple(parts)
+        self._store_id = max((part.store_id for part in parts.values()), default=0)
+        self._events = sorted(
+            (event for part in parts.values() for event in part.events), key=_key_of
+        )
+
+    def of(self, state: JobState) -> JobLocks | None:
+        """Return the locks of a job; None if the user may not read them all."""
+        prefix, count = key_prefix(LOCKS_PREFIX, state.name), state.definition.shards
+        shards = ShardQueues(state.name, count) if count else None
+        if not prefix.startswith(self._readable):
+            return None
+        if shards is not None:
+            if not shards.prefix.startswith(self._readable):
+                return None
+            shards.apply(Change(0, self._below(shards.prefix), True, self._store_id))
+        queue = (event.item for event in self._below(prefix) if event.item)
+        first = min(queue, key=lambda item: item.create_revision, default=None)
+        return JobLocks(first, self._store_id, shards)
+
+    def _below(self, prefix: bytes) -> tuple[KeyEvent, ...]:
+        start = bisect.bisect_left(self._events, prefix, key=_key_of)
+        end = bisect.bisect_left(self._events, prefix_end(prefix), key=_key_of)
+        return tuple(self._events[start:end])
 
 
-def _status(
-    state: JobState,
-    versions: list[Version],
-    roster: Roster,
-    holders: Mapping[str, QueueEntry],
-    latest: list[RunRecord],
-) -> JobStatus:
-    definition = state.definition
-    entry = holders.get(state.name)
-    run = state.run_of(entry.token) if entry else None  # a dead worker's attempt does not count
-    attempt = run.attempt if run else None
-    next_time = _next_time(state, is_running=attempt is not None)
-    running_since = _as_time(attempt.started) if attempt else None
-    current = run or next((run for run in state.runs if run.started is not None), None)
-    retry_error = current.error if current else ""
-    # Quorate 0.1.0 leaves the error only in the record.
-    errors = (record.reason for record in latest if record.outcome is RunOutcome.FAILED)
-    last_error = state.last_error or (next(errors, "") if state.failures else "")
-    return JobStatus(
-        name=state.name,
-        kind=definition.kind,
-        schedule=definition.schedule_text,
-        tz=definition.tz,
-        paused=state.is_paused,
-        workers=_count_workers(versions, roster),
-        holder=entry.holder if entry else None,
-        running_since=running_since,
-        overdue=running_since is not None and attempt is not None and attempt.is_overdue,
-        next_time=_as_time(next_time) if next_time else None,
-        last_run=latest[0] if latest else None,
-        failures=state.failures,
-        modules=tuple(
-            sorted({version.module for version in versions if roster.workers_of(version)} - {""})
-        ),
-        attempt=current.attempts + current.is_refunded if current else 0,
-        attempts=definition.attempts,
-        retrying=bool(retry_error),
-        error=retry_error or last_error,
-    )
-
-
-def _shard_status(number: int, entries: list[ShardEntry]) -> ShardStatus:
-    if not entries:
-        return ShardStatus(shard=number)
-    _, holder, note = entries[0]
-    age_s = time.time() - note.starts_at
-    # Each failure gives the lock a new key, so an old note means that the function still runs.
-    failures = note.failures if age_s < STABLE_S else 0
-    is_running = bool(note.worker) and not (note.has_returned or (failures and age_s < 0))
-    return ShardStatus(
-        shard=number,
-        holder=holder,
-        running_since=_as_time(max(holder.since, note.starts_at)) if is_running else None,
-        failures=failures,
-        error=note.error if failures else "",
-    )
-
-
-def _next_time(state: JobState, *, is_running: bool) -> float | None:
-    if state.is_paused:
-        return None
-    if state.retry_at or state.definition.kind is JobKind.SINGLETON:
-        return state.retry_at or None
-    waiting = state.runs[1:] if is_running else state.runs
-    if waiting:
-        return waiting[0].scheduled
-    # Beyond this range, adding an interval may not change the time, and the search would not end.
-    if _as_time(state.cursor) is None:
-        return None
-    try:
-        return state.next_scheduled()
-    except ValueError, ArithmeticError, LookupError, StopIteration:  # no usable schedule
-        return None
-
-
-def _as_time(timestamp: float) -> datetime | None:
-    """Return a stored time, or None if it is out of range. Any user may have written the state."""
-    return as_datetime(timestamp) if 0 <= timestamp <= TIMESTAMP_MAX else None
+def _key_of(event: KeyEvent) -> bytes:
+    return event.key

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-from typing import NamedTuple
 
 import msgspec
 
@@ -10,22 +9,9 @@ from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
 from quorate.recipes.jobs.context import StopSignal
 from quorate.recipes.jobs.running.supervisor import RETRY_S
-from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.keys.names import name_in
-from quorate.recipes.keys.prefix_snapshot import visible_snapshot
-from quorate.recipes.locks.lock_queue import Holder, holder_in
 from quorate.store.api.errors import ServiceError
-from quorate.store.api.key_layout import LOCKS_PREFIX
 from quorate.store.api.lock_values import with_fields, with_published_value
 from quorate.store.api.messages import replace_leased_value
-
-
-class BlockedHolder(NamedTuple):
-    """A worker that holds a lock, and has noted an `obstacle` that keeps it from working."""
-
-    lock: str
-    holder: Holder
-    obstacle: str
 
 
 class _Obstacle(msgspec.Struct):
@@ -52,11 +38,10 @@ async def annotate(signal: StopSignal, **fields: object) -> None:
         await asyncio.sleep(RETRY_S)
 
 
-async def blocked_holders(core: ClientCore) -> list[BlockedHolder]:
-    """Return the holders that have noted an obstacle, among the locks that the user may read."""
-    found = []
-    for key, item, _ in (await visible_snapshot(core, LOCKS_PREFIX, None)).events:
-        with contextlib.suppress(BadMessage):
-            if item is not None and (obstacle := decode_json(item.value, _Obstacle).obstacle):
-                found.append(BlockedHolder(name_in(key), holder_in(item.value), obstacle))
-    return found
+def obstacle_in(value: bytes) -> str:
+    """Return the obstacle that the holder of a lock has noted in its key; empty for none."""
+    try:
+        noted: _Obstacle = decode_json(value, _Obstacle)
+    except BadMessage:
+        return ""
+    return noted.obstacle

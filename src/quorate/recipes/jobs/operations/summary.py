@@ -1,44 +1,45 @@
 """Puts a job's status into words, for `quorate jobs`, the dashboard and Django's admin."""
 
 from collections import defaultdict
-from itertools import groupby
 from typing import Literal
 
 import msgspec
 
-from quorate._util.clock import utc_now
-from quorate.recipes.jobs.status import STABLE_S, JobKind, JobStatus, ShardStatus
+from quorate.recipes.jobs.operations.diagnosis import State, as_ranges
+from quorate.recipes.jobs.status import JobKind, JobStatus, ShardStatus
 
-WORKERS_UNKNOWN = "seeing its workers needs the lock permission for all jobs of their program"
+type Tone = Literal["plain", "accent", "warn", "bad"]
+
+_TONES: dict[str, Tone] = {
+    State.IDLE: "plain",
+    State.RUNNING: "accent",
+    **dict.fromkeys((State.OVERDUE, State.BLOCKED, State.RETRYING, State.FAILED), "bad"),
+}
 
 
 class Label(msgspec.Struct, frozen=True):
     """A word for the state of a job, and how much attention that state needs."""
 
     text: str
-    tone: Literal["plain", "accent", "warn", "bad"]
-
-
-_IDLE = Label("idle", "plain")
-_RUNNING = Label("running", "accent")
+    tone: Tone
 
 
 class ShardGroup(msgspec.Struct, frozen=True):
-    """The shards of a job that have the same owner, state and error.
+    """The shards of a job that have the same owner, state and cause.
 
     Attributes:
         owner: The process, as "host:pid"; empty if the shards have none.
         label: The state of the shards.
         count: How many shards the group has.
         shards: Their numbers, as in "0-3, 7".
-        error: Why they are failing; empty if they are not.
+        cause: Why they are not working; empty if they are.
     """
 
     owner: str
     label: Label
     count: int
     shards: str
-    error: str
+    cause: str
 
 
 class Summary(msgspec.Struct, frozen=True):
@@ -48,82 +49,71 @@ class Summary(msgspec.Struct, frozen=True):
         labels: The states that apply. There is at least one.
         progress: Which attempt a run that is being retried has reached, or how many shards are
             running; otherwise empty.
-        error: Why the job is failing; empty if it is not.
+        remarks: Why the job is not working, and its latest error if that is not the cause.
         is_failing: Whether the latest attempt has failed, and the job has not recovered since.
+        can_trigger: Whether a trigger would have an effect.
         shard_groups: The shards of a sharded job, by owner.
     """
 
     labels: list[Label]
     progress: str
-    error: str
+    remarks: list[str]
     is_failing: bool
+    can_trigger: bool
     shard_groups: list[ShardGroup]
 
 
 def summarize(job: JobStatus) -> Summary:
-    """Describe what is happening to a job."""
+    """Lay out the diagnosis in a job's status, with the other facts that apply."""
     is_running = job.running_since is not None
-    labels = [Label("paused", "warn")] if job.paused else []
-    if is_running:
-        labels.append(Label("overdue", "bad") if job.overdue else _RUNNING)
-    owned = sum(shard.holder is not None for shard in job.shards)
-    is_unknown = job.workers is None and not (job.holder or owned)
-    if job.workers == 0:
-        labels.append(Label("no worker", "warn"))
-    elif is_unknown:
-        labels.append(Label("workers unknown", "warn"))
-    elif owned < len(job.shards) and not job.paused:
-        labels.append(Label("incomplete", "warn"))
-    progress, shards = "", () if is_unknown else job.shards
+    is_failure = job.state in (State.FAILED, State.RETRYING)
+    # A singleton that runs again keeps its count of failures for a while after it has recovered.
+    has_recovered = job.kind is JobKind.SINGLETON and is_running and not (is_failure or job.shards)
+    has_failed = job.failures > 0 and not has_recovered
+    states = {
+        State.PAUSED: job.paused,
+        State.RUNNING: is_running and not job.overdue,
+        job.state: job.state != State.FAILED,
+    }
+    labels = [_label(state) for state, applies in states.items() if applies]
+    if has_failed:
+        labels.append(_label(State.FAILED, job.failures))
+    progress = ""
+    if job.retrying:
+        progress = f"attempt {job.attempt} of {job.attempts}{'' if is_running else ' failed'}"
+    shards = () if job.state == State.WORKERS_UNKNOWN else job.shards
     if shards:
         running = sum(shard.running_since is not None for shard in shards)
         progress = f"{running} of {len(shards)} running"
-    if job.retrying:
-        progress = f"attempt {job.attempt} of {job.attempts}{'' if is_running else ' failed'}"
-        if not job.paused and job.workers != 0:
-            labels.append(Label("retrying", "bad"))
-    if job.kind is JobKind.SINGLETON:
-        has_failed = any(map(_is_failing, job.shards or [job]))
-    else:
-        has_failed = job.failures > 0
-    if has_failed:
-        labels.append(_failed(job.failures))
     is_failing = has_failed or job.retrying
-    error = job.error if is_failing else ""
-    return Summary(labels or [_IDLE], progress, error, is_failing, _groups_of(shards))
+    remarks = [job.cause] if job.cause else []
+    if is_failing and not is_failure and job.error:
+        remarks.append(f"the latest error: {job.error}")
+    return Summary(labels, progress, remarks, is_failing, _can_trigger(job), _groups_of(shards))
 
 
-def _failed(failures: int) -> Label:
-    return Label(f"failed {failures}×" if failures > 1 else "failed", "bad")
+def _label(state: str, failures: int = 0) -> Label:
+    count = f" {failures}×" if state == State.FAILED and failures > 1 else ""
+    return Label(f"{state}{count}", _TONES.get(state, "warn"))
+
+
+def _can_trigger(job: JobStatus) -> bool:
+    if job.kind is JobKind.SCHEDULE:
+        return True
+    # A trigger restarts a function that has returned, or that waits after a failure. It also lets
+    # the work start beside a call that hangs, which only a worker can have.
+    parts: tuple[JobStatus | ShardStatus, ...] = job.shards or (job,)
+    states = {part.state for part in parts if part.running_since is None}
+    may_hang = bool(job.workers) and State.NOT_RUNNING in states
+    return may_hang or not states.isdisjoint({State.IDLE, State.FAILED})
 
 
 def _groups_of(shards: tuple[ShardStatus, ...]) -> list[ShardGroup]:
     groups = defaultdict[tuple[str, Label, str], list[int]](list)
     for shard in shards:
-        if shard.holder is None:
-            key = "", Label("no owner", "warn"), ""
-        elif _is_failing(shard):
-            key = str(shard.holder), _failed(shard.failures), shard.error
-        else:
-            key = str(shard.holder), _RUNNING if shard.running_since else _IDLE, ""
-        groups[key].append(shard.shard)
+        label = _label(shard.state, shard.failures)
+        groups[str(shard.holder or ""), label, shard.cause].append(shard.shard)
     return [
-        ShardGroup(owner, label, len(numbers), as_ranges(numbers), error)
-        for (owner, label, error), numbers in sorted(groups.items(), key=lambda item: item[0][0])
+        ShardGroup(owner, label, len(numbers), as_ranges(numbers), cause)
+        for (owner, label, cause), numbers in sorted(groups.items(), key=lambda item: item[0][0])
     ]
-
-
-def as_ranges(numbers: list[int]) -> str:
-    """Format ascending numbers as in "0-3, 7"."""
-    streaks = groupby(enumerate(numbers), lambda pair: pair[1] - pair[0])
-    ranges = ([number for _, number in streak] for _, streak in streaks)
-    return ", ".join(f"{each[0]}-{each[-1]}" if each[1:] else str(each[0]) for each in ranges)
-
-
-def _is_failing(job: JobStatus | ShardStatus) -> bool:
-    """Return whether a singleton or a shard has failed, and has not recovered since."""
-    if job.running_since is None:
-        return job.failures > 0
-    # A takeover from a killed process counts as a failure, but the singleton has recovered when it
-    # runs again. After several failures in a row, it must first keep running for a while.
-    return job.failures > 1 and (utc_now() - job.running_since).total_seconds() < STABLE_S

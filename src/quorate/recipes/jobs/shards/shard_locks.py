@@ -56,7 +56,7 @@ class _Noted(msgspec.Struct):
 class ShardEntry(NamedTuple):
     """A key in the queue of a shard's lock."""
 
-    revision: int
+    item: Item
     holder: Holder
     note: ShardNote
 
@@ -74,12 +74,18 @@ def _layout_prefix(job: str, shards: int) -> bytes:
     return _keys_starting(f"{job}/shards-{shards}/")
 
 
-async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str | None:
-    """Return a lock in use with which the job runs with another number of shards, if any."""
+async def key_of_other_layout(core: ClientCore, job: str, shards: int) -> Item | None:
+    """Return a key of a lock with which the job runs with another number of shards, if any."""
     every, mine = _keys_starting(f"{job}/shards-"), _layout_prefix(job, shards)
     spans = [(every, mine), (prefix_end(mine), prefix_end(every))]
     pages = await asyncio.gather(*(core.page(Range(*span, limit=1)) for span in spans))
-    return next((name_in(page.items[0].key) for page in pages if page.items), None)
+    return next((page.items[0] for page in pages if page.items), None)
+
+
+async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str | None:
+    """Return the name of the lock that `key_of_other_layout` finds."""
+    key = await key_of_other_layout(core, job, shards)
+    return None if key is None else name_in(key.key)
 
 
 class ShardQueues:
@@ -116,7 +122,7 @@ class ShardQueues:
 
     def entries(self, shard: int) -> list[ShardEntry]:
         """Return the queue of a shard, beginning with the holder of its lock."""
-        return sorted(self._queues[shard].values(), key=lambda entry: entry.revision)
+        return sorted(self._queues[shard].values(), key=lambda entry: entry.item.create_revision)
 
     def notes(self, shard: int, live: Collection[str]) -> list[ShardNote]:
         """Return the notes of the live workers in the queue of a shard, in its order."""
@@ -127,4 +133,4 @@ def _entry_in(item: Item) -> ShardEntry:
     note = ShardNote()  # a program may have taken the lock with `client.lock`
     with contextlib.suppress(BadMessage):
         note = decode_json(item.value, _Noted).note
-    return ShardEntry(item.create_revision, holder_in(item.value), note)
+    return ShardEntry(item, holder_in(item.value), note)

@@ -37,6 +37,7 @@ from quorate.store.state.cursor import LEASE, VALUE
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.store.transports.postgres.table import Append, Head
+from quorate.store.transports.target import Failover
 
 GRACE_S = 20.0
 """The default grace period. A longer one lets holders outlast longer outages of the database, and
@@ -116,6 +117,21 @@ def _add_id(machine: StateMachine, key: bytes, store_id: int) -> messages.Put:
 def has_survived(slot: int, epoch: int, head: Head) -> bool:
     """Whether the entries up to a slot of an epoch are in the log, as far as the head tells."""
     return epoch == head.epoch or (epoch == head.previous_epoch and slot < head.epoch_slot)
+
+
+def failover(head: Head, machine: StateMachine, elapsed_ms: int) -> Failover | None:
+    """Return the failover that is pending or in its grace period, `elapsed_ms` after a head."""
+    if not head.is_intact:
+        return Failover(True, 0.0, lambda _: False)
+    if (left_ms := head.grace_until_ms - head.current_ms - elapsed_ms) <= 0:
+        return None
+
+    def is_renewed(id: int) -> bool:
+        # Without a renewal, the lease of a lock still has the expiry that `extend_leases` has set.
+        lease, changed_ms = machine.leases.get(id), head.grace_until_ms - head.grace_ms
+        return bool(lease and lease.expires_ms > changed_ms + min(lease.ttl_ms, head.grace_ms))
+
+    return Failover(False, left_ms / 1000, is_renewed)
 
 
 def extend_leases(machine: StateMachine, now_ms: int, grace_ms: int) -> None:

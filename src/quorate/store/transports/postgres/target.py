@@ -11,7 +11,7 @@ from quorate.store.health.problems import HealthReason
 from quorate.store.transports.native.dispatcher import Dispatcher
 from quorate.store.transports.postgres import require_extra
 from quorate.store.transports.postgres.url import PostgresUrl
-from quorate.store.transports.target import StoreAccess, StoreTarget
+from quorate.store.transports.target import Failover, StoreAccess, StoreTarget
 lazy from quorate.store.transports.postgres.follower import LinkTerms
 
 
@@ -82,6 +82,11 @@ class PostgresDatabase(StoreTarget):
 
         reading = sharing.database_clock(self.url)
         return [] if reading is None else [reading]
+
+    def failover(self) -> Failover | None:
+        from quorate.store.transports.postgres import sharing
+
+        return sharing.failover(self.url)
 
     def with_access(self, given: Where, access: StoreAccess) -> PostgresUrl:
         return msgspec.structs.replace(self.url, access=access)
