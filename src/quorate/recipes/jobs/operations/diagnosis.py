@@ -209,7 +209,7 @@ def failure(error: str, job: str, *, is_retrying: bool = False) -> Diagnosis:
     return Diagnosis(
         State.RETRYING if is_retrying else State.FAILED,
         f"failed, because {WORKER_LOST}" if is_lost else f"failed with {error}",
-        f"`quorate jobs show {job}` names the workers, whose logs have the tracebacks",
+        f"see the traceback in the worker's log, and the runs in `quorate jobs show {job}`",
     )
 
 
