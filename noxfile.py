@@ -272,6 +272,10 @@ NIGHTLY = {
         campaign("objects.space"),
         campaign("objects.deployment 60 SEED"),
     ),
+    "seats": Part(
+        "examples/seats, or how objects, jobs and the outbox work together. ARGS: seconds",
+        campaign("seats [600] SEED"),
+    ),
     "offline": Part(
         "tentative calls. ARGS: calls, for the live run alone",
         campaign("offline.seeded 1000"),

@@ -38,6 +38,7 @@ VARIES = (
     (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64,}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
     (re.compile(r"(?<=operator=1:)([0-9a-f]{64}|…)"), "#"),
     (re.compile(r"(?<=QUORATE=)/\S+(?=/cluster/connection)"), "#"),  # the current directory
+    (re.compile(r"(?<=alembic init migrations\n)[^`]*"), "#"),  # lists absolute paths
     (re.compile(r"/(folder|quorate)-\w+\?"), "/#?"),
     (re.compile(r"\(\S+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations

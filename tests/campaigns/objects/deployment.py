@@ -1,4 +1,4 @@
-"""The tutorial's web application under load, through a deployment, a `kill -9` and a rollback.
+"""The application in `ticket_shop` under load, through a deployment, a `kill -9` and a rollback.
 
 Three uvicorn servers share a store. The guests act as the load balancer: they repeat a request at
 another server, with the same idempotency key, until they have a response. In the end, the hall must
@@ -28,12 +28,12 @@ import msgspec
 
 from campaigns.live_faults import main
 from support.frameworks.processes import Project
-from support.meta.source import ROOT
 from support.servers.ports import free_port
 from support.servers.process import Process
 from support.system.workload.setting import Violated
 from support.waiting import HANG_S, seconds_until, wait_until
 
+SHOP = Path(__file__).with_name("ticket_shop")
 SERVERS = 3
 GUESTS = 8
 READERS = 2
@@ -53,7 +53,7 @@ EDITS = {
         "free_seats(order.row)[": "free_seats(order.row)[::-1][",
     },
 }
-"""How each release differs from the example. The new one has another field and another rule."""
+"""How each release differs from `SHOP`. The new one has another field and another rule."""
 
 Json = dict[str, Any]
 
@@ -83,7 +83,7 @@ class Servers:
         self.running: dict[int, Process] = {}
         self._project = project
         for release, edits in EDITS.items():
-            source = shutil.copytree(ROOT / "examples/seats", project.folder / release) / "hall.py"
+            source = shutil.copytree(SHOP, project.folder / release) / "hall.py"
             text = source.read_text()
             for before, after in edits.items():
                 assert text.count(before) == 1, before

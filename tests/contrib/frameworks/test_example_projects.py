@@ -24,8 +24,6 @@ from support.servers.ports import free_port
 from support.waiting import wait_until
 
 SHOP = ROOT / "examples/django_shop"
-MONITOR = ROOT / "examples/fastapi_monitor"
-SEATS = ROOT / "examples/seats"
 
 
 class Shop:
@@ -119,61 +117,9 @@ def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_
     assert list(tmp_path.rglob(".quorate")) == []
 
 
-@pytest.mark.slow
-def test_the_fastapi_example_checks_its_targets(project: Project) -> None:
-    shutil.copytree(MONITOR, project.folder, dirs_exist_ok=True)
-    port = free_port(1)
-    server = project.start(f"-m uvicorn monitor:app --port {port}")
-    project.wait_for_workers("check_targets", 1)
-    wait_for_port(port)
-    for name, target in {"myself": port, "nobody": free_port(1)}.items():
-        request(port, "PUT", f"/targets/{name}", json.dumps({"host": "127.0.0.1", "port": target}))
-    request(port, "POST", "/checks")
-    expected = {"myself": "up", "nobody": "down"}
-    wait_until(lambda: json.loads(request(port, "GET", "/results")) == expected)
-    server.stop()
-
-
-def test_the_tutorial_shows_the_files_of_the_seats_example() -> None:
-    tutorial = (ROOT / "docs/tutorials/seat-reservations.md").read_text()
-    for name in ("hall.py", "web.py"):
-        assert (SEATS / name).read_text() in tutorial
-
-
 def test_the_guide_shows_and_therefore_runs_the_busy_counter() -> None:
     _, code = (ROOT / "examples/busy_counter.py").read_text().split('"""\n\n', 1)
     assert code in (ROOT / "docs/guides/state-machines.md").read_text()
-
-
-@pytest.mark.slow
-def test_three_workers_sell_no_seat_twice_and_their_death_loses_none(project: Project) -> None:
-    def reserve(guest: int) -> list[str]:
-        order = json.dumps({"guest": str(guest), "row": 1, "count": 2})
-        try:
-            ticket = request(port, "POST", "/orders", order, {"Idempotency-Key": str(guest)})
-        except HTTPError as error:
-            error.close()
-            if error.code not in (409, 503):
-                raise
-            return [] if error.code == 409 else reserve(guest)
-        return json.loads(ticket)["seats"]
-
-    shutil.copytree(SEATS, project.folder, dirs_exist_ok=True)
-    port = free_port(1)
-    server = project.start(f"-m uvicorn web:app --port {port} --workers 3")
-    wait_until(lambda: server.output.count("startup complete") >= 3)
-    wait_for_port(port)
-    with ThreadPoolExecutor(12) as pool:
-        tickets = list(pool.map(reserve, range(24)))
-    assert sorted(filter(None, tickets)) == [["1A", "1B"], ["1C", "1D"]]
-    server.kill()
-
-    port = free_port(1)
-    server = project.start(f"-m uvicorn web:app --port {port}")
-    wait_for_port(port)
-    assert list(map(reserve, range(24))) == tickets
-    assert json.loads(request(port, "GET", "/rows/1")) == ["1E"]
-    server.stop()
 
 
 @pytest.mark.slow
