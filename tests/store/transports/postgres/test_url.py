@@ -4,12 +4,15 @@ import itertools
 import pickle
 from unittest import mock
 
+import pydantic
 import pytest
+import sqlalchemy
 from psycopg.conninfo import conninfo_to_dict
 
 import quorate
 from quorate.store.config.addresses import redact
 from quorate.store.transports import postgres
+from quorate.store.transports.kinds import find_target
 from quorate.store.transports.postgres.notifications import channel_of_range, channels_of_keys
 from quorate.store.transports.postgres.url import PostgresUrl
 
@@ -57,6 +60,28 @@ def test_urls_from_one_source_are_equal_whatever_their_tokens() -> None:
     assert url == PostgresUrl.from_source(source)
     assert dict(url.refreshed().parameters)["password"] == "2"
     assert str(url) == "postgresql://db:5432/shop?schema=app"
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        pydantic.PostgresDsn("postgresql+asyncpg://ann:a%40%2Bb@db/shop?options=-c%20a%3D%2B1"),
+        sqlalchemy.URL.create(
+            "postgresql", "ann", "a@+b", "db", None, "shop", {"options": "-c a=+1"}
+        ),
+    ],
+)
+def test_a_url_object_keeps_its_password_and_its_spaces(url) -> None:
+    """The `str` of SQLAlchemy's URL has *** for the password, and + for a space."""
+    expected = {"user": "ann", "password": "a@+b", "host": "db", "dbname": "shop"}
+    for parsed in find_target(url).url, find_target(lambda: url).url.refreshed():
+        assert dict(parsed.parameters) == {**expected, "options": "-c a=+1"}
+
+
+def test_the_error_for_an_engine_names_its_url_and_hides_its_password() -> None:
+    with pytest.raises(quorate.InvalidType, match=r"engine\.url") as caught:
+        quorate.Client(sqlalchemy.create_engine("postgresql+psycopg://ann:secret@db/shop"))
+    assert "secret" not in str(caught.value)
 
 
 @pytest.mark.parametrize("returned", [None, "./folder"])

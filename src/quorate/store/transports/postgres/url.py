@@ -16,7 +16,7 @@ from urllib.parse import unquote, urlencode
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.store.config.location import StoreUrl, UrlSource
+from quorate.store.config.location import StoreUrl, UrlObject, UrlSource, url_text
 from quorate.store.transports.target import StoreAccess
 
 SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
@@ -90,11 +90,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
     @classmethod
     def from_source(cls, source: UrlSource) -> PostgresUrl:
         """Parse the URL that a callable returns now. Raises UsageError, or what that raises."""
-        text = source()
-        if not isinstance(text, str) or not SCHEME.match(text):
-            found = "another string" if isinstance(text, str) else type(text).__name__
-            raise UsageError(f"a callable must return a postgresql:// URL as a str, got {found}")
-        return cls.parse(text, source)
+        return cls.parse(_url_from(source), source)
 
     @classmethod
     def parse(cls, text: str, source: UrlSource | None = None) -> PostgresUrl:
@@ -147,7 +143,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
             UsageError: If that is malformed, or names another store or schema.
         """
         assert self.source is not None
-        current = PostgresUrl.parse(self.source())
+        current = PostgresUrl.parse(_url_from(self.source))
         if (current.store, current.schema) != (self.store, self.schema):
             raise UsageError(f"the URL now names {current}; restart this program to use that store")
         return current
@@ -204,3 +200,12 @@ def _seconds(text: str) -> float:
         return float(text)
     except ValueError:
         raise UsageError(f"failover_grace must be a number of seconds, got {text!r}") from None
+
+
+def _url_from(source: UrlSource) -> str:
+    url = source()
+    text = url_text(url) if isinstance(url, UrlObject) else url
+    if not isinstance(text, str) or not SCHEME.match(text):
+        found = "another string" if isinstance(text, str) else type(text).__name__
+        raise UsageError(f"a callable must return a postgresql:// URL, got {found}")
+    return text
