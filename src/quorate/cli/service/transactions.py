@@ -102,9 +102,10 @@ def resolve_command(
         bool,
         Option(
             "--adopt",
-            help="Finish a transaction whose store is permanently lost: commit it if some database "
-            "has committed it, and otherwise roll it back. First stop all programs that used that "
-            "store, and pass all of their databases and participants.",
+            help="Finish a transaction whose decision may have been lost with its store, or in a "
+            "crash, failover or restore: commit it if some database has committed it, and "
+            "otherwise roll it back. First stop the program that began it, and pass all of its "
+            "databases and participants.",
         ),
     ] = False,
     commit: Annotated[
@@ -208,8 +209,9 @@ def _print_branches(branches: Sequence[PreparedBranch]) -> None:
     if any(branch.foreign for branch in branches):
         print()
         terminal.say(
-            "A foreign transaction began with another store, namespace or decision log. Use "
-            "those or, if the store is permanently lost, see `quorate tx resolve --help`."
+            "A foreign transaction began before a crash, failover or restore of this store; see "
+            "`quorate tx resolve --help`. If its program uses different endpoints, or a different "
+            "namespace or decision log, use those instead."
         )
 
 

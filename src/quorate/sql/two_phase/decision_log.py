@@ -49,6 +49,7 @@ from quorate.store.api.items import Item
 from quorate.store.api.key_layout import DECISION_LOG_PREFIX
 from quorate.store.api.messages import Operation
 from quorate.store.api.results import WriteResult
+from quorate.store.api.store_ids import lineage_of
 from quorate.store.api.values import qualified_name
 
 
@@ -135,6 +136,7 @@ class DecisionLog:
         self._reuse_s = reuse_s
         self._idle: deque[DecisionCounter] = deque()
         self._store_id = 0
+        self._read_from_id = 0  # of the store, at the latest read
 
     # For the process that owns a counter.
 
@@ -192,6 +194,11 @@ class DecisionLog:
         """Check whether a transaction began with a log of this name, in any store."""
         return id.log_tag == self._tag
 
+    def began_before_copy(self, id: TransactionId) -> bool:
+        """Check whether a transaction that was read as foreign began in this store's own past."""
+        is_related = lineage_of(id.store_id) == lineage_of(self._read_from_id)
+        return is_related and id.store_id < self._read_from_id and self.has_tag_of(id)
+
     def read(self, id: TransactionId) -> Decision:
         """Return the decision so far. UNDECIDED may still become COMMITTED, so never act on it."""
         return self._read(id)[0]
@@ -246,6 +253,7 @@ class DecisionLog:
         # This read must be linearizable. A stale one could miss the counter, and recovery would
         # then roll back a branch of a committed transaction.
         items = self._client.range(key, key + "\0")  # unlike `get`, this returns the store id
+        self._read_from_id = items.store_id
         item = items[0] if items else None
         record = CounterRecord.of(item) if item else None
         # The order of these tests matters. A store that was restored from a backup has a new id,

@@ -75,6 +75,10 @@ In particular, FORGOTTEN does not mean ABORTED. A coordinator may lose the respo
 and then be paused, while recovery commits all branches and the garbage collector deletes the
 counter. If its caller were told "aborted", it would make the same payment a second time.
 """
+_BEFORE_CRASH = (
+    "began before a crash or failover of the store's PostgreSQL server, or before the store was "
+    "restored or its tokens were raised, so its decision may have been lost"
+)
 
 
 @dataclass(frozen=True)
@@ -90,8 +94,8 @@ class PreparedBranch:
         age: Seconds since the branch was prepared. Only PostgreSQL reports this, so elsewhere
             the age counts from when this process first saw the branch.
         outcome: The decision in the store so far.
-        foreign: Whether the transaction began with another store or decision log, so that it
-            cannot be decided here.
+        foreign: Whether the transaction cannot be decided here, because it began before a restore,
+            before a crash or failover of a store in PostgreSQL, or with another store or log.
     """
 
     database: str
@@ -256,6 +260,11 @@ class Recovery:
             )
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
+            if not adopt and outcome is None and self._decisions.began_before_copy(id):
+                raise DatabaseUnsuitable(
+                    f"transaction {id} {_BEFORE_CRASH}. Stop the program that began it, and pass "
+                    "adopt=True (--adopt on the command line)"
+                )
             if not adopt and outcome is None:
                 raise DatabaseUnsuitable(
                     f"transaction {id} belongs to another store, and must be resolved by a "
@@ -344,10 +353,12 @@ class Recovery:
     def _report_foreign(self, resource: ResourceManager, ids: list[TransactionId]) -> None:
         if not ids:
             return self._foreign[resource.name].recover()
+        cause = "began with another store or decision log, so it cannot be recovered here"
+        if self._decisions.began_before_copy(ids[0]):
+            cause = _BEFORE_CRASH
         self._foreign[resource.name].report(
             HealthReason.WRONG_STORE,
-            f"transaction {ids[0]} holds locks, but began with another store or decision log, so "
-            "it cannot be recovered here",
+            f"transaction {ids[0]} holds locks, but {cause}",
             "see `quorate tx resolve --help`",
         )
 

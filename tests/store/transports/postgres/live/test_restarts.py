@@ -15,7 +15,7 @@ from campaigns.postgres.bystander import Visits, unharmed
 from quorate import AsyncClient, Client, Unavailable
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.doctor.postgres import diagnose_database, survey_database
-from quorate.sql import Aborted, Outcome
+from quorate.sql import Aborted, DatabaseUnsuitable, Outcome
 from quorate.sql.two_phase.commit import Commit
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.store.transports.postgres import connection, restarts, snapshots
@@ -367,6 +367,9 @@ def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
     with after("_prepare", crash), pytest.raises(Aborted), owner.transaction() as tx:
         accounts.move(tx)
     assert [(it.id, it.foreign) for it in accounts.coordinator().in_doubt()] == [(tx.id, True)]
+    with pytest.raises(DatabaseUnsuitable, match="crash") as caught:
+        accounts.coordinator().resolve(tx.id)
+    assert "another store" not in str(caught.value)
     with contextlib.suppress(Exception):  # the crash has broken the coordinator's connection
         owner.in_doubt()
     assert owner.resolve(tx.id) is Outcome.ABORTED
