@@ -1,8 +1,11 @@
 """A holder ends the open transactions of former holders, and those of nobody else."""
 
 import contextlib
+import re
+import signal
 import sqlite3
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 from unittest import mock
@@ -15,7 +18,9 @@ from quorate.sql.connection import adapt, resolve
 from quorate.testing import shard_run, singleton_run
 from support.client.helpers import Held
 from support.servers.drivers import DRIVERS
+from support.servers.mariadb import MariaDB, imitate_mysql, rewrite_statements
 from support.servers.marks import database_cases, driver_cases
+from support.servers.mysql import MySQL
 from support.waiting import HANG_S, wait_until
 
 SERVERS = database_cases(["postgres", "mariadb", "mysql"])
@@ -180,6 +185,8 @@ def test_an_ordinary_user_ends_its_own_sessions_and_waits_for_those_of_others(le
     user, database = f"{ledger.database.name}_user", ledger.database
     objects = "ALL TABLES IN SCHEMA public" if kind == "postgres" else f"{database.name}.*"
     database.sql(f"CREATE USER {user}", f"GRANT ALL ON {objects} TO {user}")
+    if kind == "mysql":  # other tests have prepared transactions in this server
+        database.sql(f"GRANT XA_RECOVER_ADMIN ON *.* TO {user}")
     frozen = ledger.begin(writer(5), ledger.connect(user=user))
     ledger.begin(writer(6), ledger.connect(user=user)).commit()
     of_admin = ledger.begin(writer(7))
@@ -215,6 +222,95 @@ def test_the_lock_timeout_of_a_session_is_kept_and_obeyed(ledger):
     assert "'ledger'" in caught.value.__notes__[0]
     for connection, timeout in (waiter, 1), (other, 77):
         assert adapt(connection).execute_raw("SELECT @@innodb_lock_wait_timeout") == [(timeout,)]
+
+
+@pytest.mark.parametrize("kind", SERVERS)
+def test_a_short_lock_timeout_neither_shortens_the_grace_nor_spares_a_frozen_holder(
+    ledger, kind, monkeypatch
+):
+    """The successor's timeout is 1 s, and the grace is 2 s. Load can only make the wait longer."""
+    monkeypatch.setattr(former_holders, "GRACE_S", 2)
+    frozen, successor = ledger.begin(writer(5)), ledger.connect()
+    timeout = "lock_timeout = '1s'" if kind == "postgres" else "innodb_lock_wait_timeout = 1"
+    successor.cursor().execute(f"SET {timeout}")
+    began_at = time.monotonic()
+    ledger.begin(writer(7), successor)
+    assert time.monotonic() - began_at >= 2
+    assert (commits(frozen), commits(successor)) == (False, True)
+
+
+def prepare_fenced_transaction(ledger):
+    """Return the session in which the holder with token 5 has prepared a transaction."""
+    former = ledger.connect(autocommit=True)
+    former.query("XA START 'transfer'")
+    ledger.begin(writer(5), former)
+    former.query("XA END 'transfer'")
+    former.query("XA PREPARE 'transfer'")
+    return former
+
+
+def assert_times_out(connection):
+    connection.query(f"SET innodb_lock_wait_timeout = {GRACE_S}")
+    with pytest.raises(Exception, match="1205"):
+        fence(connection, writer(7))
+
+
+@pytest.mark.external
+@pytest.mark.parametrize("kind", [MariaDB, pytest.param(MySQL, marks=pytest.mark.nightly)])
+def test_a_session_that_has_inherited_a_number_through_a_restart_is_not_ended(kind):
+    """The prepared transaction keeps its mark. The idle sessions give it a number to reach."""
+    with kind() as server, contextlib.ExitStack() as stack:
+        ledger = Ledger(server.create_database(), stack)
+        for _ in range(8):
+            ledger.connect()
+        number = prepare_fenced_transaction(ledger).thread_id()
+        server.stop(signal.SIGTERM)
+        server.start()
+        while (unrelated := ledger.connect()).thread_id() < number:
+            pass
+        assert unrelated.thread_id() == number
+        unrelated.query("INSERT INTO ledger VALUES (0)")
+        assert_times_out(ledger.connect())
+        assert commits(unrelated)
+
+
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
+def test_a_session_that_mysql_has_detached_from_its_prepared_transaction_is_not_ended(ledger, kind):
+    """In MySQL, the session is back in its pool. Once nothing is prepared, holders act again."""
+    connect = ledger.connect if kind == "mysql" else lambda: imitate_mysql(ledger.connect())
+    former = prepare_fenced_transaction(ledger)
+    assert_times_out(waiter := connect())
+    waiter.rollback()
+    former.query("XA COMMIT 'transfer'")
+    frozen = ledger.begin(writer(6))
+    assert (commits(ledger.begin(writer(7), connect())), commits(frozen)) == (True, False)
+
+
+@pytest.mark.parametrize("kind", database_cases(["mariadb", "mysql"]))
+def test_a_proxy_is_given_no_number_that_it_could_take_for_its_own(ledger):
+    """ProxySQL ends its own client with that number, if a statement has this form."""
+
+    def proxy(statement):
+        assert not re.match(r"KILL\s+(CONNECTION\s+)?\d", statement)
+        return statement
+
+    frozen = ledger.begin(writer(5))
+    successor = ledger.begin(writer(7), rewrite_statements(ledger.connect(), proxy))
+    assert (commits(frozen), commits(successor)) == (False, True)
+
+
+@pytest.mark.parametrize("kind", database_cases(["postgres"]))
+def test_a_fence_that_is_cancelled_during_the_grace_does_not_go_on_waiting(ledger, monkeypatch):
+    """Unlike a missing privilege, a cancellation is meant to end the call."""
+    monkeypatch.setattr(former_holders, "GRACE_S", HANG_S)
+    frozen, successor = ledger.begin(writer(5)), ledger.connect()
+    waiting = ledger.pool.submit(ledger.begin, writer(7), successor)
+    cancel = (
+        "SELECT pg_cancel_backend(pid) FROM pg_stat_activity "
+        f"WHERE pid = {successor.info.backend_pid} AND wait_event = 'PgSleep'"
+    )
+    wait_until(lambda: ledger.database.sql(cancel) is not None and waiting.done())
+    assert (waiting.exception().sqlstate, commits(frozen)) == ("57014", True)
 
 
 @pytest.mark.parametrize("kind", database_cases(["postgres"]))

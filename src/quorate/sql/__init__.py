@@ -13,6 +13,7 @@ The modules of this package are internal. To study them, read `two_phase` first.
 - `two_phase` commits a transaction in several databases, or in none.
 - `outbox` sends a message if and only if a transaction commits, and deduplicates it on arrival.
 - `fence` makes a database reject the transactions of a former lock holder.
+- `table_scripts` prints the tables of `fence` and `outbox` for an administrator.
 - `status` publishes the backlog of `two_phase` and `outbox` in the store, for operators.
 
 These features reach a database through one shared layer:

@@ -4,14 +4,18 @@ A holder that is frozen in a fenced transaction loses its lock, but the database
 rows locked for it. A timeout for idle transactions would also hit a slow holder that still has its
 lock. So each fenced transaction bears a *mark* with its token, which vanishes when the transaction
 ends, and **a holder that has waited for GRACE_S ends the sessions with a former holder's mark.**
-Every database user may end its own sessions, so this needs no privilege and no other connection.
+Every database user may end its own sessions, so this needs no other connection.
+
+The fence is safe without any of this. A transaction that may not bear a mark goes without one, and
+a holder that may not look for marks, or cannot prove which session bears one, keeps waiting.
 """
 
 import contextlib
 import enum
 import hashlib
 import logging
-from collections.abc import Awaitable, Callable, Sequence
+import time
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from typing import NamedTuple
 
 from quorate.recipes.locks.fencing.tokens import (
@@ -30,7 +34,10 @@ GRACE_S = 5.0
 before it commits, and that transaction must be allowed to finish."""
 POLL_S = 0.05
 _MYSQL_LOCKED = 1205, 3572  # a lock wait has timed out; NOWAIT has found a lock
-_MYSQL_CANNOT_KILL = 1094, 1095  # the session has ended; it belongs to another user
+_MYSQL_DENIED = 1142
+_MYSQL_NO_SUCH_SESSION = 1094
+_PREPARED_POLLS = 20
+"""How often a holder looks for a moment at which MySQL has no prepared transaction."""
 
 
 class Role(enum.Enum):
@@ -86,8 +93,8 @@ _MARKS = (
     "FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND pid <> pg_backend_pid() "
     "AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) ORDER BY half"
 )
-# The conditions on roles are the server's own, whose violation would abort this transaction. A
-# session that waits for a standby has committed, and ending it would reveal that too early.
+# The conditions on roles are the server's own. A session that waits for a standby has committed,
+# and ending it would reveal that too early.
 _TERMINATE = (
     "SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid) "
     "JOIN pg_roles ON pg_roles.oid = usesysid "
@@ -97,10 +104,9 @@ _TERMINATE = (
     "AND (pg_has_role(usesysid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))"
 )
 _IN_ONE_SNAPSHOT = (
-    "SELECT EXISTS (SELECT FROM pg_language WHERE lanname = 'plpgsql' "
-    "AND has_language_privilege(oid, 'USAGE')) "
-    "WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
+    "SELECT 1 WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
 )
+_HAS_PLPGSQL = "SELECT 1 WHERE has_language_privilege('plpgsql', 'USAGE')"
 _HAS_WAITED = (
     "'could not serialize access, because this transaction has waited for another one at the fence'"
 )
@@ -116,19 +122,44 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
     """Mark the transaction, and wait until it can lock the fence's rows in the given mode."""
     token, name = int(mark.lock.token), hashlib.sha256(mark.row.encode()).digest()
     high, low = _classes(mark, mark.role)
-    gate = (
-        f"advisory_xact_lock{'_shared' if is_shared else ''}"
-        f"(CAST(? AS bigint) # CAST(CAST('{table}' AS regclass) AS bigint))"  # schemas differ
-    )
+    lock = f"advisory_xact_lock{'_shared' if is_shared else ''}"
     key = int.from_bytes(name[:8], signed=True)
-    half = "pg_advisory_xact_lock_shared(CAST(? AS integer), CAST(? AS integer))"
-    halves = high, token >> _HALF & _LOW, low, token & _LOW
-    [(*_, is_open)] = await sql.fetch(
-        f"SELECT {half} AS high, {half} AS low, pg_try_{gate} AS gate", *halves, key
+    table_id = f"CAST(CAST('{table}' AS regclass) AS bigint)"  # schemas differ
+    half = "pg_advisory_xact_lock_shared"
+    is_open = await _evaluate_if_permitted(
+        sql,
+        f"{half}({high}, {token >> _HALF & _LOW}), {half}({low}, {token & _LOW}), "
+        f"pg_try_{lock}({key} # {table_id})",
+        functions=(f"{half}(integer, integer)", f"pg_try_{lock}(bigint)", f"pg_{lock}(bigint)"),
     )
-    if is_open:
+    if is_open is not False:
         return
+    first = await sql.attempt(_end_older_in_postgresql(sql, mark)) or set()
     # The holder's own transactions are awaited at the gate, where the server detects deadlocks.
+    await sql.fetch(f"SELECT pg_{lock}(CAST(? AS bigint) # {table_id})", key)
+    # At REPEATABLE READ, this transaction would miss what it has waited for. If that was a writer,
+    # the server notices the changed token by itself, but readers leave the token as it is.
+    may_miss = not is_shared and first != {Role.WRITER}
+    if may_miss and await sql.fetch(_IN_ONE_SNAPSHOT):
+        has_plpgsql = await sql.attempt(sql.fetch(_HAS_PLPGSQL))
+        await sql.execute(_FAIL_TO_SERIALIZE if has_plpgsql else _FAIL_WITHOUT_PLPGSQL)
+
+
+async def _evaluate_if_permitted(
+    sql: SqlConnection, calls: str, functions: Iterable[str]
+) -> bool | None:
+    """Make three calls, and return the last result; None if the role may not use the functions."""
+    # A statement that merely mentions a revoked function aborts the caller's transaction, and a
+    # savepoint or a separate check would cost each fence a round trip. So the calls are passed as
+    # text to `ts_stat`, which executes a query, and needs neither PL/pgSQL nor XML support.
+    query = f"SELECT CAST(CAST(c AS text) AS tsvector) FROM (SELECT {calls}) AS calls (a, b, c)"
+    may = " AND ".join(f"has_function_privilege('{it}', 'EXECUTE')" for it in functions)
+    rows = await sql.fetch(f"SELECT word = 'true' FROM ts_stat(CASE WHEN {may} THEN ? END)", query)
+    return bool(rows[0][0]) if rows else None
+
+
+async def _end_older_in_postgresql(sql: SqlConnection, mark: Mark) -> set[Role]:
+    """Wait for former holders, and end those that outlast the grace. Returns their roles."""
     former = first = await _older_in_postgresql(sql, mark)
     for _ in range(round(GRACE_S / POLL_S)):
         if not former:
@@ -138,13 +169,7 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
     for session, transaction in former:
         if await _terminate(sql, session, transaction):
             mark.log_end(session)
-    await sql.fetch(f"SELECT pg_{gate}", key)
-    # At REPEATABLE READ, this transaction would miss what it has waited for. If that was a writer,
-    # the server notices the changed token by itself, but readers leave the token as it is.
-    may_miss = not is_shared and set(first.values()) != {Role.WRITER}
-    if may_miss and (rows := await sql.fetch(_IN_ONE_SNAPSHOT)):
-        [(has_plpgsql,)] = rows
-        await sql.execute(_FAIL_TO_SERIALIZE if has_plpgsql else _FAIL_WITHOUT_PLPGSQL)
+    return set(first.values())
 
 
 async def _terminate(sql: SqlConnection, session: int, transaction: str) -> bool:
@@ -183,35 +208,52 @@ async def _older_in_postgresql(sql: SqlConnection, mark: Mark) -> dict[tuple[int
 # sees them, but they stay locked until it ends. One is named after its role and its session, and
 # the other after its token and its session.
 
+# A mark outlasts a restart if its transaction is prepared, or is still being rolled back. The next
+# run of the server gives the same numbers to unrelated sessions, so a mark also names the run: by
+# the server's id and the second of its start, and by the bits of a UUID that it draws at its start.
+_RUN = "(UUID_SHORT() >> 24) ^ CRC32(SUBSTRING(UUID(), 20))"
+# Without the addition, MySQL gives the variable a collation, which may conflict with the table's.
+_NAME = "CONCAT(?, @quorate_run + 0, '.', {session})"
+
 
 async def pass_mysql(
-    sql: SqlConnection, table: str, marks: Sequence[Mark], check: Callable[[], Awaitable[None]]
+    sql: SqlConnection, table: str, marks: Sequence[Mark], check: Callable[[bool], Awaitable[None]]
 ) -> None:
-    """Mark the transaction, and call `check`, which locks the rows of the marks' fences."""
+    """Mark the transaction, and call `check`, which locks the rows of the marks' fences.
+
+    The argument of `check` is false if the transaction has certainly begun only with this call.
+    """
     # The token comes first, so that a session that has a role is never seen without its token.
     rows = [_row(mark, detail) for mark in marks for detail in (mark.lock.token, mark.role.value)]
 
     async def attempt() -> None:
-        name = "CONCAT(?, CONNECTION_ID())"
+        name = _NAME.format(session="CONNECTION_ID()")
         values = ", ".join([f"({name}, 0)"] * len(rows))
-        await sql.execute(f"INSERT INTO {table} (name, token) VALUES {values}", *rows)
-        for row in rows:  # for a list of names, the server may scan and lock the whole table
-            await sql.execute(f"DELETE FROM {table} WHERE name = {name}", row)
-        await check()
+        # Unlike INSERT, REPLACE is denied to a user that could not delete the rows again.
+        replace = sql.execute(f"REPLACE INTO {table} (name, token) VALUES {values}", *rows)
+        if await succeeds(replace, [_MYSQL_DENIED]):
+            for row in rows:  # for a list of names, the server may scan and lock the whole table
+                await sql.execute(f"DELETE FROM {table} WHERE name = {name}", row)
+        await check(has_begun)
 
+    grace_ends_at = time.monotonic() + GRACE_S
     timeout = "innodb_lock_wait_timeout"
     shorter = f"CAST(LEAST(@@{timeout}, {round(GRACE_S)}) AS UNSIGNED)"
-    await sql.execute(f"SET @quorate_timeout = @@{timeout}, {timeout} = {shorter}")
+    await sql.execute(
+        f"SET @quorate_run = {_RUN}, @quorate_timeout = @@{timeout}, {timeout} = {shorter}"
+    )
+    # PyMySQL does not update its flag after a query, but has now done so.
+    has_begun = await sql.in_transaction()
     try:
         return await attempt()
     except Exception as error:
         if error_code(error) not in _MYSQL_LOCKED:
             raise
-        has_ended_any = await _end_others_in_mysql(sql, table, marks)
+        is_clear = await sql.attempt(_end_others_in_mysql(sql, table, marks, grace_ends_at))
         [(allowed_s, is_rolled_back)] = await sql.fetch(
             "SELECT @quorate_timeout, @@innodb_rollback_on_timeout"
         )
-        if is_rolled_back or not (has_ended_any or allowed_s > GRACE_S):
+        if is_rolled_back or not (is_clear or allowed_s > GRACE_S):
             raise
     finally:
         with contextlib.suppress(Exception):  # the connection may be lost, which is reported anyway
@@ -224,38 +266,68 @@ def _row(mark: Mark, detail: object) -> str:
     return f"{mark.row[:-48]}z{mark.digest(detail).hex()}"
 
 
-async def _end_others_in_mysql(sql: SqlConnection, table: str, marks: Sequence[Mark]) -> bool:
-    """End the rival transactions that have other tokens. Returns whether there were any."""
-    # A mark does not show whether its token is the older one. Without this check, a former holder
-    # that resumes would end a slow transaction of its successor.
-    if not getattr(marks[0].lock, "held", False):
-        return False
+async def _end_others_in_mysql(
+    sql: SqlConnection, table: str, marks: Sequence[Mark], grace_ends_at: float
+) -> bool:
+    """Wait for the rival transactions with other tokens, and end those that outlast the grace.
+
+    Returns whether any has ended, by itself or not.
+    """
+    is_mariadb = (await sql.mysql_version()).is_mariadb
     mode, schema = "LOCK IN SHARE MODE", "information_schema"
-    if not (await sql.mysql_version()).is_mariadb:
+    if not is_mariadb:
         mode = "FOR SHARE"
         if await sql.fetch("SELECT @@performance_schema") == [(1,)]:  # the other is deprecated
             schema = "performance_schema"
 
-    async def is_locked(row: str) -> bool:
-        query = f"SELECT token FROM {table} WHERE name = ? {mode} NOWAIT"
-        return not await succeeds(sql.fetch(query, row), _MYSQL_LOCKED)
+    async def is_locked(session: int, row: str) -> bool:
+        query = f"SELECT token FROM {table} WHERE name = {_NAME.format(session='?')} {mode} NOWAIT"
+        return not await succeeds(sql.fetch(query, row, session), _MYSQL_LOCKED)
 
     async def is_former(session: int, mark: Mark) -> bool:
+        # A mark does not show whether its token is the older one. Without this check, a former
+        # holder that resumes would end a slow transaction of its successor.
+        if not getattr(marks[0].lock, "held", False):
+            return False
         # The role is tested before and after the token. The holder's own session may end its
         # transaction between two of these queries, and would then seem to have another token.
-        own = f"{_row(mark, mark.lock.token)}{session}"
         for role in mark.role.rivals:
-            rival = f"{_row(mark, role.value)}{session}"
-            if await is_locked(rival):
-                return not await is_locked(own) and await is_locked(rival)
+            rival = _row(mark, role.value)
+            if await is_locked(session, rival):
+                is_own = await is_locked(session, _row(mark, mark.lock.token))
+                return not is_own and await is_locked(session, rival)
         return False
 
+    sessions = await sql.fetch(f"SELECT id FROM {schema}.processlist")
+    found = [(id, mark) for (id,) in sessions for mark in marks if await is_former(id, mark)]
     has_ended_any = False
-    for (session,) in await sql.fetch(f"SELECT id FROM {schema}.processlist"):
-        for mark in marks:
-            if await is_former(session, mark):
-                if await succeeds(sql.execute(f"KILL {session:d}"), _MYSQL_CANNOT_KILL):
-                    mark.log_end(session)
-                    has_ended_any = True
+    for session, mark in found:
+        # The session's own lock timeout may be shorter than the grace.
+        while time.monotonic() < grace_ends_at and await is_former(session, mark):
+            await sql.execute(f"DO SLEEP({POLL_S})")
+        has_proof = is_mariadb or await sql.attempt(_has_none_prepared(sql))
+        if await is_former(session, mark):
+            if not has_proof:
                 break
+            # ProxySQL takes `KILL 7` for its own client 7. It passes an expression on.
+            kill = sql.execute(f"KILL CAST({session:d} AS UNSIGNED)")
+            if (is_killed := await sql.attempt(succeeds(kill, [_MYSQL_NO_SUCH_SESSION]))) is None:
+                continue  # it belongs to another user
+            if is_killed:
+                mark.log_end(session)
+        has_ended_any = True
     return has_ended_any
+
+
+async def _has_none_prepared(sql: SqlConnection) -> bool:
+    """Return whether MySQL certainly has no prepared transaction of its present run."""
+    # MySQL detaches a prepared transaction from its session, which goes on to unrelated work while
+    # the mark still names it. Only a user with XA_RECOVER_ADMIN can list such transactions.
+    [(_, count)] = await sql.fetch("SHOW GLOBAL STATUS LIKE 'Com_xa_prepare'")
+    if not int(count):
+        return True
+    for _ in range(_PREPARED_POLLS):
+        if not await sql.fetch("XA RECOVER CONVERT XID"):
+            return True
+        await sql.execute(f"DO SLEEP({POLL_S})")
+    return False

@@ -272,6 +272,7 @@ PARTS = {
             "recipes/locks/fencing",
             "sql/test_fence*.py",
             "sql/test_former_holders.py",
+            "sql/test_restricted_servers.py",
             "server/test_rights.py",
             "server/test_auth*.py",
             "server/etcd/test_users.py",

@@ -97,6 +97,23 @@ def test_the_printed_schema_serves_a_role_that_may_not_create_one(
     assert quorate("schema", "a'b")[0] == BAD_ARGUMENTS
 
 
+def test_the_printed_tables_of_a_feature_can_be_created_twice(
+    quorate: Quorate, database: Database
+) -> None:
+    for _ in range(2):
+        database.sql(
+            quorate("schema", "--tables", "fence", "--tables", "inbox", "--grant", ROLE)[1]
+        )
+    granted = f"SELECT table_name FROM information_schema.table_privileges WHERE grantee = '{ROLE}'"
+    assert set(database.sql(granted)) == {("quorate_fence",), ("quorate_inbox",)}
+    for mistake in (
+        "--dialect mysql",
+        "other --tables fence",
+        "--tables fence --dialect sqlite --grant shop",
+    ):
+        assert quorate("schema", *mistake.split())[0] == BAD_ARGUMENTS
+
+
 @pytest.mark.parametrize(
     "statement", ["UPDATE quorate.quorate_head SET slot = slot", "LOCK quorate.quorate_log"]
 )

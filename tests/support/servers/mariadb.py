@@ -1,12 +1,15 @@
 """A MariaDB server for tests."""
 
+import re
 import socket
+import subprocess
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, ClassVar
 
 import pymysql
 
-from support.prerequisites import program
+from support.prerequisites import Missing, program
 from support.servers.ports import HOST
 from support.servers.server import Server
 
@@ -58,3 +61,40 @@ class MariaDB(Server):
                 return bool(probe.recv(1))  # its greeting
         except ConnectionError:
             return False
+
+
+class MariaDBWithUsers(MariaDB):
+    """MariaDB that checks privileges. It takes longer to create."""
+
+    defaults: ClassVar[dict[str, object]] = {
+        name: value for name, value in MariaDB.defaults.items() if name != "skip_grant_tables"
+    }
+
+    def _initialize(self) -> None:
+        share = Path(program("mariadbd")).resolve().parents[1] / "share"
+        scripts = sorted(share.glob("m*/m*_system_tables*.sql"))[:2]  # the tables and their rows
+        if len(scripts) < 2:
+            raise Missing("MariaDB lacks its system tables\nsudo apt install mariadb-server-core")
+        text = "CREATE DATABASE mysql;\nUSE mysql;\nSET @auth_root_socket = NULL;\n"
+        text += "".join(script.read_text() for script in scripts)
+        command = [*self._command(), "--bootstrap"]
+        subprocess.run(
+            command, input=text.encode(), capture_output=True, check=True, **self._options
+        )
+
+
+def rewrite_statements(connection: Any, rewrite: Callable[[str], str]) -> Any:
+    """Pass each statement of a PyMySQL connection through a function, as a proxy does."""
+    send = connection.query
+    connection.query = lambda statement: send(rewrite(statement))
+    return connection
+
+
+def imitate_mysql(connection: Any) -> Any:
+    """Make MariaDB respond to a fence's statements as MySQL does, which the gate lacks."""
+
+    def translate(statement: str) -> str:
+        statement = re.sub(r"/\*M!.*?\*/| CONVERT XID", "", statement)
+        return statement.replace("VERSION()", "'8.4.0'").replace("FOR SHARE", "LOCK IN SHARE MODE")
+
+    return rewrite_statements(connection, translate)

@@ -24,6 +24,8 @@ def create_inbox(connection: Any) -> Any: ...
 def create_inbox(connection: Any) -> Any:
     """Create the table that `record_once` needs, if it is missing. You must commit afterwards.
 
+    If the table exists, this does nothing, and needs no privilege to create one.
+
     Args:
         connection: Any connection that `fence` accepts.
 
