@@ -134,7 +134,7 @@ POSTGRES_NEWEST = f"{ROOT}/build/postgres-newest/bin"
 ON_POSTGRES = (
     f"{CONFORMANCE} tests/store/transports/postgres/live"
     " tests/store/transports/postgres/test_database.py tests/cli/service/test_postgres.py"
-    " tests/sql/test_read_only_servers.py"
+    " tests/sql/test_read_only_servers.py tests/sql/test_restricted_servers.py"
     " -k 'postgres-calm or pgbouncer-calm or not (conformance or mysql)'"
 )
 

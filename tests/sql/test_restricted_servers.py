@@ -295,4 +295,4 @@ def test_the_reference_lists_each_restriction_with_its_effect():
     for effect, label in labels.items():
         [row] = [row for row in rows if row.startswith(label)]
         expected = {name for name in POSTGRESQL if effect in POSTGRESQL[name]}
-        assert set(re.findall(r"`(\w+)`", row)) == expected
+        assert set(re.findall(r"`(\w+)`", row.split("|")[2])) == expected
