@@ -24,6 +24,7 @@ from fractions import Fraction
 from pathlib import PurePosixPath
 from types import SimpleNamespace
 from typing import Any, NamedTuple
+from unittest import mock
 from uuid import UUID, uuid4
 from zoneinfo import ZoneInfo
 
@@ -305,6 +306,7 @@ def test_a_resource_holds_no_data():
             lambda: channel,
             lambda: database,
             threading.Lock,
+            mock.MagicMock,
             lambda: logging.LoggerAdapter(logger, {"request": uuid4()}),
             lambda: Manager(id=uuid4(), lock=threading.Lock()),
             lambda: Manager(id=uuid4(), log=logging.LoggerAdapter(logger)),
@@ -319,6 +321,18 @@ def test_data_counts_beside_a_resource_and_in_a_context_manager():
     for make in lambda cents: Payment(cents, threading.Lock()), lambda cents: Manager(cents=cents):
         assert is_retry(make(5), make(5))
         assert not is_retry(make(5), make(500))
+
+
+def test_data_counts_although_a_resource_refers_to_it_too():
+    """The unit of work has the payment before its lock, and the payment refers to itself."""
+
+    def arguments(euros):
+        payment = Payment(euros)
+        payment.to = payment
+        return [Manager(pending=payment, release=threading.Lock()), payment]
+
+    assert is_retry(arguments(5), arguments(5))
+    assert not is_retry(arguments(5), arguments(500))
 
 
 def test_data_that_cannot_be_read_is_never_taken_for_a_retry(tmp_path):

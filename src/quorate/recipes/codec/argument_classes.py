@@ -32,18 +32,13 @@ _CONTEXTS = frozenset({
     "sqlalchemy.Engine", "sqlalchemy.Session", "sqlalchemy.scoped_session",
     "sqlalchemy.sessionmaker", "sqlalchemy.async_sessionmaker",
     "awslambdaric.LambdaContext", "celery.Task", "logging.LoggerAdapter", "pika.Channel",
-    "pika.Method", "quorate.RunContext",
+    "pika.Method", "quorate.RunContext", "unittest.NonCallableMock",
 })  # fmt: skip
 """The web requests, sessions and other contexts of a call, by their packages and base classes."""
 _PRINTABLE_PACKAGES = frozenset({"datetime", "ipaddress", "pathlib", "uuid"})
 """The packages whose values are defined by their `str`."""
-_STANDARD_PACKAGES = _PRINTABLE_PACKAGES | {
-    "builtins",
-    "collections",
-    "decimal",
-    "fractions",
-    "numpy",
-}
+_STANDARD_PACKAGES = {"builtins", "collections", "decimal", "fractions", "numpy"}
+_STANDARD_PACKAGES |= _PRINTABLE_PACKAGES
 
 
 class ArgumentClass:
@@ -59,7 +54,7 @@ class ArgumentClass:
         has_fields: Whether the attributes of an instance are all of its data.
         ignored: The names of the attributes that do not count.
         defaults: The constant default of each field that counts, or else ABSENT.
-        given: The fields that only the caller sets, according to the declarations.
+        given: The fields that the class does not seem to set itself. Only the error uses this.
     """
 
     def __init__(self, cls: Any) -> None:
@@ -69,9 +64,8 @@ class ArgumentClass:
         self.is_context = not self.bases.isdisjoint(_CONTEXTS)
         self.is_manager = hasattr(cls, "__enter__") or hasattr(cls, "__aenter__")
         self.is_standard = _package(cls) in _STANDARD_PACKAGES and not is_record(cls)
-        self.printable = next(
-            (it for it in cls.__mro__ if _package(it) in _PRINTABLE_PACKAGES), None
-        )
+        printable = (base for base in cls.__mro__ if _package(base) in _PRINTABLE_PACKAGES)
+        self.printable = next(printable, None)
         self.is_named_tuple = is_record(cls) and issubclass(cls, tuple)
         self._is_mapped = hasattr(cls, "_sa_class_manager")
         self.has_fields = is_record(cls) or self._is_mapped or "django.Model" in self.bases
@@ -94,7 +88,7 @@ class ArgumentClass:
                 continue
             make = field.make_default if has_constant_default(field) else None
             self.defaults[field.name] = make({}) if make else ABSENT
-            if field.is_parameter and (make or not field.factory) and not has_init_hook(cls):
+            if field.is_parameter and (not field.make_default or (make and not has_init_hook(cls))):
                 self.given.add(field.name)
 
     def attributes(self, value: Any) -> dict[str, object]:

@@ -64,15 +64,11 @@ def digest_of(
     else:
         # A release may rename a parameter, so its position counts, unless it has none.
         fields = [
-            (
-                name if parameter.kind is parameter.KEYWORD_ONLY else at,
-                given[name],
-                parameter.default,
-            )
-            for at, (name, parameter) in enumerate(signature.parameters.items())
+            (name if it.kind is it.KEYWORD_ONLY else at, given[name], it.default)
+            for at, (name, it) in enumerate(signature.parameters.items())
             if name in given
         ]
-    writer = _Writer(with_filled=False)
+    writer = _Writer()
     try:
         texts = [writer.fields(fields)]
         if writer.has_filled:
@@ -86,15 +82,19 @@ def digest_of(
 
 
 class _Writer:
-    """Describes the values of one call by a text that only equal values have in common."""
+    """Describes the values of one call by a text that only equal values have in common.
 
-    def __init__(self, *, with_filled: bool) -> None:
+    Args:
+        with_filled: Whether to include the values that pydantic has filled in.
+        is_probe: Whether to raise at a resource, instead of leaving it out.
+    """
+
+    def __init__(self, *, with_filled: bool = False, is_probe: bool = False) -> None:
         self.has_filled = False
         self.suspects: dict[str, None] = {}
-        self._with_filled = with_filled
+        self._with_filled, self._is_probe = with_filled, is_probe
         self._numbers: dict[int, tuple[int, object]] = {}
         self._references = 0
-        self._is_in_manager = False
 
     def fields(self, fields: Iterable[tuple[object, object, object]]) -> str:
         """Return the text of the names and values of the fields that differ from their defaults."""
@@ -128,7 +128,7 @@ class _Writer:
 
     def _compound(self, value: Any, kind: ArgumentClass) -> str:
         if kind.is_context:
-            if self._is_in_manager:
+            if self._is_probe:
                 raise TypeError(f"{kind.name} is a resource")
             return "None"
         if isinstance(value, enum.Enum):  # a member of a StrEnum equals its string
@@ -142,23 +142,14 @@ class _Writer:
             return content
         if content or kind.has_fields:
             return kind.name + content + self.fields(self._attributes(value, kind))
-        if not kind.is_manager or self._is_in_manager or hasattr(value, "seek"):
-            return kind.name + self._text(self._state(value, kind))
-        # A context manager around something that cannot be saved is a connection, a pool or a lock.
-        # A file has data, and so has any other object: an order with a lock still has an amount.
-        self._is_in_manager, suspects = True, dict(self.suspects)
-        try:
-            return kind.name + self._text(self._state(value, kind))
-        except Exception:
-            self.suspects = suspects
+        if kind.is_manager and not self._is_probe and _is_resource(value):
             return "None"
-        finally:
-            self._is_in_manager = False
+        return kind.name + self._text(self._state(value, kind))
 
     def _items(self, value: Any, kind: ArgumentClass) -> str:
         if isinstance(value, dict | frozendict | MappingProxyType):
             # The `items` of Django's `QueryDict` has only the last value of each key.
-            items = dict.items(value) if issubclass(type(value), dict) else value.items()
+            items = dict.items(value) if issubclass(type(value), dict) else value.items()  # type: ignore[arg-type]
             return _unordered(f"{self._text(key)}:{self._text(item)}" for key, item in items)
         if isinstance(value, set | frozenset):
             return "set" + _unordered(map(self._text, value))
@@ -179,9 +170,8 @@ class _Writer:
         """Return what `pickle` would save of an object. Raises if it would save nothing."""
         if isinstance(value, FunctionType):
             code, cells = value.__code__, [cell.cell_contents for cell in value.__closure__ or ()]
-            body = (
-                (code.co_code, code.co_consts, code.co_names) if code.co_name == "<lambda>" else ()
-            )
+            is_named = code.co_name != "<lambda>"
+            body = () if is_named else (code.co_code, code.co_consts, code.co_names)
             return code.co_qualname, body, cells, value.__defaults__, value.__kwdefaults__
         if "numpy.ndarray" in kind.bases:
             value = value.copy(order="C")  # the order in memory is no data
@@ -196,6 +186,16 @@ class _Writer:
         return [*saved[:3], *(list(items or ()) for items in saved[3:5])]
 
 
+def _is_resource(manager: object) -> bool:
+    """Check whether a context manager is a connection, a pool or a lock, and so holds no data."""
+    # To hold something that cannot be saved is not enough: an order with a lock has an amount.
+    try:
+        _Writer(is_probe=True).fields([("", manager, ABSENT)])
+    except Exception:
+        return not hasattr(manager, "seek")  # a file has data
+    return False
+
+
 def _scalar(value: Any, kind: ArgumentClass) -> str | None:
     if value is None:
         return "None"
@@ -208,7 +208,7 @@ def _scalar(value: Any, kind: ArgumentClass) -> str | None:
     if isinstance(value, datetime) and value.utcoffset() is not None:
         return f"instant'{value - datetime.fromtimestamp(0, UTC)}'"
     if kind.printable:
-        return kind.printable.__module__.partition(".")[0] + ascii(kind.printable.__str__(value))
+        return f"{kind.printable.__module__.partition('.')[0]}{kind.printable.__str__(value)!a}"
     if isinstance(value, Decimal) and value and abs(value.adjusted()) > 400:
         return str(value)  # the ratio of 1E+999999999 would take hours
     if isinstance(value, numbers.Integral) and hasattr(value, "__index__"):
