@@ -230,6 +230,61 @@ async def test_a_faulty_first_replica_cannot_make_an_empty_disk_vote(site: PbftS
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("stage", [Stage.FOUNDER, Stage.MEMBER])
+def test_a_label_from_an_old_queue_cannot_make_an_empty_disk_vote(stage: Stage) -> None:
+    """n2's label from the time of the restore waits in its queue for n3, while n3 executes a write
+    and loses its disk. n1 says that the restore is still in progress, and n4 is cut off."""
+
+    @on_restored_site
+    async def run(site: PbftSite) -> None:
+        world = site.world
+        async with AsyncClient(site.members, timeout=20) as client:
+            await client.get("invoice")
+            await asyncio.sleep(1)
+            world.link("n2", "n3").partition()
+            world.link("n2", "n3").reset_connections()
+            await asyncio.sleep(0.01)
+
+            async def queue_label() -> None:
+                label = replace(site.label("n2"), stage=stage, prepared=0)
+                site.servers["n2"][PRODUCTION].node.tell("n3", label)
+
+            await world.host("n2").run(queue_label)
+            await client.put("invoice", "paid")
+        misreports(site, "n1", stage=Stage.FOUNDER, prepared=0)
+        world.host("n4").isolate()
+        site.mount(["n3"], Volume.NONE)
+        await asyncio.sleep(2)
+        world.link("n2", "n3").heal()
+        await asyncio.sleep(8)
+        assert not site.label("n3").votes
+
+    run()
+
+
+@pytest.mark.slow
+@on_site
+async def test_copies_from_different_moments_name_where_their_logs_end(site: PbftSite) -> None:
+    """Each volume is copied five writes after the previous one. No two copies have the same
+    checkpoint, and none has the batches that another one lacks."""
+    site.store_id = await site.create_store(PRODUCTION)
+    async with AsyncClient(site.members, timeout=SETTLE_S) as client:
+        for name in site.names:
+            for _ in range(5):
+                await client.put("key", name)
+            await asyncio.sleep(0.1)
+            directory = site.world.host(name).directory
+            shutil.copytree(directory / PRODUCTION, directory / "copy")
+    site.stop()
+    site.mount(site.names, "copy")
+    await asyncio.sleep(SETTLE_S)
+    assert re.findall(r"(n\d) at batch", problem(site, "n1")) == list(site.names)
+    site.world.host("n4").crash()
+    await asyncio.sleep(SETTLE_S)
+    assert "at batch" not in problem(site, "n1")
+
+
+@pytest.mark.slow
 def test_a_founder_that_has_missed_the_restore_names_the_replica_that_it_needs() -> None:
     """n4 meets only n1 and crashes. The others finish the restore and order a write. n4 cannot tell
     that from a lie of n1 to a replaced disk, so it needs all three reports, and n2 is down."""
