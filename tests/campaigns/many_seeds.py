@@ -82,7 +82,14 @@ def paxos() -> None:
 def liars() -> None:
     """Seeds of the shipped service on PBFT, each with a liar, and of each of its guards removed."""
     run_together([["pbft_guards"]])
-    events = "view changes", "state transfers", "leases", "locks", "fast reads"
+    events = (
+        "view changes",
+        "state transfers",
+        "leases",
+        "locks",
+        "fast reads",
+        "repeated operations",
+    )
     counts = run_seeds("seeded_liars", LIAR_SEEDS, events=events)
     lied = sum(counts[LIED + name] for name in LIARS)
     if len(LIAR_SEEDS) >= ENOUGH_SEEDS and lied < LIED_MIN * len(LIAR_SEEDS):

@@ -23,17 +23,19 @@ from quorate.admin.store_admin import admin_of
 from quorate.kernel import NodeId, Output
 from quorate.protocols.byzantine.pbft.messages import ReadAccepted
 from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.store.api import limits
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.api.pbft import credentials
 from quorate.store.config.files import Clocks
 from quorate.store.replication.pbft import state_chunks
+from quorate.store.replication.pbft.execution import Executor
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.pbft.quorum_connection import QuorumConnection
 from support.simulator import FaultKind, SeedRun, World, run_seed
 from support.system.liars import adversaries, forgery, operations, reads, state, watches
 from support.system.liars import time as time_liars
-from support.system.simulated_pbft import NAMES, SimulatedCluster
+from support.system.simulated_pbft import NAMES, SimulatedCluster, remembering_clients
 from support.system.workload.clients import HOLDERS, WRITERS, Client, Workload
 from support.system.workload.setting import Setting, Violated
 from support.system.workload.witness import Tenant, Witness
@@ -100,6 +102,8 @@ class Plan:
             key", for one that also returns with another key.
         signed: Whether requests have signatures instead of MACs.
         has_users: Whether the cluster has an operator, and clients have a token.
+        remembered: How many clients fit into the replicas' table of replies. The workload has too
+            few clients to fill the real one.
         busy_s: For how long the clients work, and faults strike.
     """
 
@@ -110,6 +114,7 @@ class Plan:
     faults: str
     signed: bool
     has_users: bool
+    remembered: int
     busy_s: float = BUSY_S
 
 
@@ -119,7 +124,7 @@ def _occasion(liar: str) -> dict[str, Any]:
         return {"seat": "n1", "parts": ("registers",)}
     if liar in time_liars.LIARS:
         return {"seat": "n1", "parts": ("leases",)}
-    if liar in ("isolates_a_replica", "forwards_false_decisions"):
+    if liar in ("isolates_a_replica", "forwards_false_decisions", "replays requests"):
         return {"seat": "n1"}
     if liar == "reads_at_false_revisions":
         return {"parts": ("bank",)}
@@ -161,6 +166,7 @@ def draw_plan(world: World, liar: str = "") -> Plan:
         faults=draw.choice(("none", "random", "random", "absence")),
         signed=draw.random() < 0.05,
         has_users=draw.random() < 0.05,
+        remembered=(256, 1, 3)[world.seed // len(LIARS) % 3],
     )
     return replace(plan, **occasion)
 
@@ -169,7 +175,7 @@ async def scenario(world: World, liar: str = "", **changes: Any) -> int:
     """Run the plan of a seed, with these changes. Returns how many steps of clients succeeded."""
     plan = replace(draw_plan(world, liar), **changes)
     witness = Witness(lambda: world.now)
-    with _small_scale(), _counting(world, plan):
+    with _small_scale(), remembering_clients(plan.remembered), _counting(world, plan):
         _set_clocks(world)
         cluster = SimulatedCluster(
             world,
@@ -216,8 +222,15 @@ def _small_scale() -> Iterator[None]:
 
 @contextlib.contextmanager
 def _counting(world: World, plan: Plan) -> Iterator[None]:
-    """Count the reads that clients accept without ordering, and the run if the liar lies in it."""
-    on_output = QuorumConnection._on_output
+    """Count the reads that clients accept without ordering, the operations that a replica executes
+    again because it has forgotten their client, and the run if the liar lies in it."""
+    on_output, execute = QuorumConnection._on_output, Executor.execute
+    executed = set()
+
+    def count_repetitions(self: Executor, operation: Operation) -> bytes:
+        world.counts["repeated operations"] += (self, operation) in executed
+        executed.add((self, operation))
+        return execute(self, operation)
 
     def count_reads(self: QuorumConnection, role: NodeId, output: Output) -> None:
         world.counts["fast reads"] += type(output) is ReadAccepted
@@ -228,6 +241,7 @@ def _counting(world: World, plan: Plan) -> Iterator[None]:
 
     with (
         mock.patch.object(QuorumConnection, "_on_output", count_reads),
+        mock.patch.object(Executor, "execute", count_repetitions),
         mock.patch.object(forgery, "note_lie", note_lie),
     ):
         yield

@@ -10,7 +10,14 @@ from unittest import mock
 import pytest
 
 from campaigns.pbft_guards import without
-from quorate import AsyncClient, PermissionDenied, TlsError, Unauthenticated, Unavailable
+from quorate import (
+    AsyncClient,
+    OutcomeUnknown,
+    PermissionDenied,
+    TlsError,
+    Unauthenticated,
+    Unavailable,
+)
 from quorate.store.api import framing, messages, status_report
 from quorate.store.api.auth_tokens import new_token, signing_key
 from quorate.store.replication.pbft import access, replicator
@@ -72,8 +79,8 @@ def test_a_user_has_its_permissions_and_no_others() -> None:
 
 @pytest.mark.parametrize("is_replaced", [True, False])
 def test_a_denied_client_takes_a_new_token_from_its_file(is_replaced: bool, tmp_path: Path) -> None:
-    """The client is never idle, so only the denial can end its link. It keeps the link if the file
-    has no other token."""
+    """The client is never idle, so only the denial can end its link. Without another token in the
+    file, the client reconnects only for the write that it has signed, and then keeps its link."""
 
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         former = await new_user(root)
@@ -86,16 +93,18 @@ def test_a_denied_client_takes_a_new_token_from_its_file(is_replaced: bool, tmp_
                 token = await root.users.create_token("app")
                 file.write_text(cluster.connection(token.secret).reveal())
             await root.users.revoke_token(former.id)
-            counts = cluster.servers["n1"].node.transport.counts
-            links = counts["links opened"]
-            with pytest.raises(Unauthenticated):
-                await app.put("app/key", "denied")
             if is_replaced:
                 assert await app.compare_and_set("app/key", "first", "second")
-            else:
+                return
+            with pytest.raises(OutcomeUnknown):
+                await app.put("app/key", "denied")
+            counts = cluster.servers["n1"].node.transport.counts
+            await asyncio.sleep(0.1)
+            links = counts["links opened"]
+            for call in app.get("app/key"), app.put("app/key", "denied"):
                 with pytest.raises(Unauthenticated):
-                    await app.get("app/key")
-                assert counts["links opened"] == links
+                    await call
+            assert counts["links opened"] == links
 
     in_cluster(work)
 

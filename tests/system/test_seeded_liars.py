@@ -1,6 +1,7 @@
 """The shipped service on PBFT keeps its promises, whatever one replica does."""
 
 from collections import Counter
+from functools import partial
 
 import pytest
 
@@ -27,3 +28,11 @@ def test_the_service_keeps_its_promises_and_every_faulty_replica_has_lied(part: 
         assert counts[LIED + liar], f"{liar} has never lied"
     expected = ["view changes", "state transfers", "leases", "fast reads", "history holds"]
     assert [name for name in expected if not counts[name]] == []
+
+
+@pytest.mark.slow
+def test_the_service_keeps_its_promises_when_the_table_of_replies_is_full() -> None:
+    """The table holds one client, so the replicas execute the requests that a liar replays."""
+    plan = {"liar": "replays requests", "parts": ("bank", "registers"), "faults": "none"}
+    (run,) = simulate(partial(scenario, **plan, remembered=1), seeds=1)
+    assert run.counts["repeated operations"]

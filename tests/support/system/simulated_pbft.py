@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate.errors import DataLost, UsageError
+from quorate.protocols.byzantine.pbft import state
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.server.replica import Server
 from quorate.store.api.auth_tokens import hash_token
@@ -32,6 +33,11 @@ Liar = Callable[[Server], None]
 def with_small_window() -> AbstractContextManager[Any]:
     """Let new clusters take a checkpoint every 4 batches, so that a disk rejoins after about 20."""
     return mock.patch.multiple(pbft_credentials, CHECKPOINT_INTERVAL=4, WINDOW=8)
+
+
+def remembering_clients(count: int) -> AbstractContextManager[Any]:
+    """Let the table of replies be full with so many clients, instead of 256."""
+    return mock.patch.object(state, "EACH_BYTES_MIN", state.LATEST_BYTES_MAX // count)
 
 
 class SimulatedCluster:

@@ -40,7 +40,8 @@ def _overhears(server: Server, hear: Any) -> None:
 
 
 def replays_requests(server: Server) -> None:
-    """Send each request of a client to the other replicas again, a while later."""
+    """Send each request of a client to the other replicas again, a while later. As the primary,
+    also order it again if the replicas have forgotten its client."""
     node = server.node
 
     def replay(request: Request) -> None:
@@ -48,6 +49,7 @@ def replays_requests(server: Server) -> None:
         for peer in sorted(node.transport.peers):
             node.transport.send(peer, server.config.node, peer, request)
         node.transport.flush()
+        node.submit(server.config.node, request)
 
     def hear(_: NodeId, request: Request) -> None:
         asyncio.get_running_loop().call_later(REPLAY_AFTER_S, replay, request)
