@@ -11,10 +11,12 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from quorate._util.fork import ProcessToken, this_process
+from quorate._util.fork import PerProcess, ProcessToken, this_process
 from quorate.errors import UsageError
 
 _main_hub: Any = None
+_unfinished = PerProcess[dict[object, Any]]()
+"""The greenlet of each function that `spawn` was given, or None until that has started."""
 
 
 def is_patched() -> bool:
@@ -69,9 +71,38 @@ def spawn(function: Callable[[], object]) -> None:
     """
     note_main_hub()
     if _main_hub is None:
-        start_native_thread(function)
-    else:
-        _main_hub.loop.run_callback_threadsafe(_thread_like().spawn, function, this_process())
+        return start_native_thread(function)
+    import gevent
+
+    def run() -> None:
+        unfinished[key] = gevent.getcurrent()
+        try:
+            function()
+        finally:
+            del unfinished[key]
+
+    key, unfinished = object(), _unfinished.get_or_create(dict)
+    unfinished[key] = None
+    _main_hub.loop.run_callback_threadsafe(_thread_like().spawn, run, this_process())
+
+
+class StarvationProbe:
+    """Finds out, from another thread, whether the greenlets of `spawn` get no turn."""
+
+    def __init__(self) -> None:
+        self._polls = 0  # since the hub was last seen to run
+
+    def poll(self) -> int:
+        """Return how many polls in a row have found that other code keeps the hub from running."""
+        ours = list((_unfinished.get() or {}).values())
+        # Only the greenlet that is executing has no saved frame.
+        if not ours or any(it is not None and it.gr_frame is None for it in ours):
+            self._polls = 0
+            return 0
+        self._polls = (polls := self._polls) + 1
+        if not polls:
+            _main_hub.loop.run_callback_threadsafe(setattr, self, "_polls", 0)
+        return polls
 
 
 @functools.cache

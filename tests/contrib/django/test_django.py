@@ -172,6 +172,55 @@ def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> 
     assert {path.name for path in tmp_path.iterdir()} == {"db", "store"}
 
 
+COROUTINES = """
+import asyncio, threading
+import quorate
+import quorate.sql
+from asgiref.sync import sync_to_async
+from django.core.management import call_command
+from django.db import connection, connections, transaction
+import aiosqlite
+
+call_command("migrate", "quorate", verbosity=0)
+client, outbox, used = quorate.AsyncClient("./store", timeout=60), quorate.sql.Outbox("mail"), {}
+
+@sync_to_async
+def query(place):
+    connection.cursor().execute("SELECT 1")
+    used.setdefault(place, connections["default"])
+
+async def alert(run, error):
+    await query("on_failure")
+
+@client.every(86400, run_at_start=True, attempts=1, on_failure=alert)
+async def report():
+    await query("job")
+    raise OSError
+
+client.singleton("decorated")(lambda: query("decorated"))
+
+@outbox.relay(client, lambda: aiosqlite.connect("db"), poll=0.01)
+async def send(message):
+    await query("handler")
+
+async def main():
+    async with client.lifespan():
+        while len(used) < 4 or any(it.connection for it in used.values()):
+            await asyncio.sleep(0.01)
+
+with transaction.atomic():
+    outbox.send(connection, "paid")
+asyncio.run(main())
+print(len(set(used.values())))
+"""
+
+
+@pytest.mark.slow
+def test_each_coroutine_has_its_own_connection_which_is_closed_afterwards(tmp_path: Path) -> None:
+    """The program ends once all four are closed, although the client is not that of the app."""
+    assert run_with_django(COROUTINES, tmp_path) == ["4"]
+
+
 OUTBOX = """
 import queue
 import quorate

@@ -115,7 +115,7 @@ def test_sys_exit_in_a_coroutine_or_its_tasks_only_fails_the_run(tmp_path: Path)
         print(*(job.last_run.reason.partition(":")[0] for job in client.jobs.list()))
     """
     with Program(tmp_path, CLIENT, jobs) as program:
-        assert program.finish() == [" ".join(4 * ["RuntimeError"])]
+        assert program.finish() == [3 * "SystemExit " + "KeyboardInterrupt"]
 
 
 def test_a_lock_can_be_pickled_unless_it_is_held(tmp_path: Path) -> None:

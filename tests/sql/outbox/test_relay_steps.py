@@ -420,6 +420,46 @@ async def test_the_status_counts_a_message_whose_delivery_hangs(site: Site) -> N
 
 
 @in_virtual_time
+async def test_an_error_without_a_text_fails_only_its_message(site: Site) -> None:
+    async def handle(message: OutboxMessage) -> None:
+        if message.payload:
+            raise type("Odd", (Exception,), {"__str__": lambda _: {}["message"]})
+
+    site.send(1)
+    site.send()
+    site.start(function=handle)
+    await asyncio.sleep(1)
+    assert site.rows("failures, substr(error, 1, 3)") == [(1, "Odd")]
+    assert list(site.problems()) == [HealthReason.DELIVERY_FAILING]
+
+
+@pytest.mark.parametrize("stop", ["time limit", "relay", "all tasks"])
+@in_virtual_time
+async def test_a_handler_is_cancelled_once_and_the_error_of_its_cleanup_is_logged(
+    site: Site, stop: str
+) -> None:
+    """The cleanup takes half of the relay's TTL."""
+
+    async def handle(message: OutboxMessage) -> None:
+        try:
+            await asyncio.sleep(FOREVER_S)
+        finally:
+            await asyncio.sleep(0.5)
+            raise OSError("not rolled back")
+
+    site.send()
+    before = asyncio.all_tasks()
+    with mock.patch.object(relay_module.log, "handle") as logged:
+        relay = site.start(function=handle, time_limit_s=1 if stop == "time limit" else 60)
+        await asyncio.sleep(0.5)
+        for task in {"relay": [relay], "all tasks": asyncio.all_tasks() - before}.get(stop, ()):
+            task.cancel()
+        await asyncio.sleep(2)
+    records = [call.args[0] for call in logged.mock_calls]
+    assert sum("not rolled back" in it.getMessage() for it in records if it.exc_info) == 1
+
+
+@in_virtual_time
 async def test_a_coroutine_fails_at_its_time_limit(site: Site) -> None:
     ids = [site.send(FOREVER_S), site.send()]
     site.start(time_limit_s=2)

@@ -1,7 +1,9 @@
 """Gives each process and connection its own copy of a machine, and loads it on first use."""
 
+import asyncio
 import weakref
 from collections.abc import Callable
+from typing import Any
 
 from quorate._util.fork import PerProcess
 from quorate.recipes.state_machines.local_copy import LocalCopy, background_context
@@ -11,6 +13,10 @@ from quorate.store.api.errors import ObjectDeleted, Unavailable
 
 class CopyHandle[C: LocalCopy]:
     """A program's reference to a copy. It may be created before a fork or an event loop.
+
+    While the client's jobs are running, a closed handle still works. In `async with
+    client.lifespan(), hall:`, the object is closed first, and a job would otherwise fail in its
+    grace period. A job may use threads of its own, so its calls cannot be told from others.
 
     Args:
         log: The keys of the machine.
@@ -31,13 +37,19 @@ class CopyHandle[C: LocalCopy]:
         self._follows_name = follows_name
         self._is_closed = False
         self._open_blocks = 0
+        self._users = weakref.WeakSet[Any]()  # the tasks that have used the copy while jobs ran
         # A program that opens the machine for each request, and never closes it, would otherwise
         # accumulate copies, each of which applies every entry.
         weakref.finalize(self, _close_unused, self.copies).atexit = False
 
     async def loaded(self) -> C:
         """Return this process's copy, once it is loaded."""
-        if self._is_closed:
+        if (kept := self.log.core.kept_for_jobs) is not None:
+            if (task := asyncio.current_task()) not in self._users:
+                self._users.add(task)
+            if self._is_closed:
+                kept.add(self)
+        elif self._is_closed:
             raise Unavailable(f"{self.log} is closed; open it again", retryable=False)
         copy = self.copies.get()
         if copy is None or not copy.is_current:
@@ -77,12 +89,23 @@ class CopyHandle[C: LocalCopy]:
             await self.close()
 
     async def close(self) -> None:
-        """Discard this process's copy, and reject further use."""
+        """Discard this process's copy, and reject further use, at the latest when the jobs end."""
         self._is_closed = True
+        # A request's own handle has no other user, so its copy is discarded at once.
+        self._users.discard(asyncio.current_task())
+        kept = self.log.core.kept_for_jobs
+        if kept is not None and not all(task.done() for task in self._users):
+            return kept.add(self)
         copy = self.copies.get()
         self.copies.discard()
         if copy is not None and copy.is_current:
             await copy.close()
+
+    def note_end_of_jobs(self) -> None:
+        """Discard a copy that was kept only for the jobs."""
+        if self._is_closed:
+            _close_unused(self.copies)
+            self.copies.discard()
 
 
 def _close_unused[C: LocalCopy](copies: PerProcess[C]) -> None:

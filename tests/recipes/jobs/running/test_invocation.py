@@ -162,6 +162,34 @@ def test_an_exit_in_a_coroutine_is_a_failure_that_its_wrappers_see(is_decorated:
     assert wrapper().__exit__.call_args.args[-2] is error
 
 
+@pytest.mark.parametrize("kind", [GeneratorExit, StopAsyncIteration, asyncio.CancelledError])
+@pytest.mark.parametrize("place", ["thread", "coroutine", "future"])
+def test_any_exception_is_a_failure_with_the_exception_itself(kind: type, place: str) -> None:
+    """asyncio treats each of them specially, above all if it is the exception of a future."""
+
+    def thread() -> None:
+        raise kind
+
+    async def coroutine() -> None:
+        thread()
+
+    async def future() -> None:
+        failed = asyncio.get_running_loop().create_future()
+        asyncio.get_running_loop().call_soon(failed.set_exception, kind())
+        await failed
+
+    assert type(error_of(locals()[place])) is kind
+
+
+def test_the_text_of_an_error_is_made_in_the_thread_that_has_raised_it() -> None:
+    """Its `__str__` may query the database, which Django forbids on an event loop."""
+    threads = []
+    error = type("Lazy", (Exception,), {"__str__": lambda _: threads.append(threading.get_ident())})
+    error_of(mock.Mock(side_effect=error))
+    assert len(threads) == 1
+    assert threads != [threading.get_ident()]
+
+
 def test_a_keyboard_interrupt_ends_the_program_only_in_the_main_thread() -> None:
     async def interrupted() -> None:
         raise KeyboardInterrupt

@@ -7,14 +7,23 @@ from typing import Any
 
 from quorate import ShardRun
 from support.system.promises.journal import Note
-from support.system.promises.scenario import JOB, TTL_S, Mode, Scenario, Worker
+from support.system.promises.scenario import JOB, TTL_S, Mode, Oddity, Scenario, Worker
 
 ATTEMPTS = 2
 GRACE_S = 3.0
+EXIT_S = GRACE_S + 2 * TTL_S
+"""A simulated worker is killed this long after it was told to stop."""
 TICK_S = 1.0
 """How often a function checks whether it should stop, and writes."""
 TURN_TICKS = 2
 """The length of a scheduled run, and of a turn at the lock."""
+_ODDITIES: dict[Oddity, tuple[type[BaseException], dict[str, Any]]] = {
+    "": (OSError, {}),
+    "no text": (OSError, {"__str__": lambda _: {}["message"], "__repr__": lambda _: 502}),
+    "false": (OSError, {"__len__": lambda _: 0}),
+    "GeneratorExit": (GeneratorExit, {}),
+    "SystemExit": (SystemExit, {}),
+}
 
 
 class CallNotes:
@@ -52,11 +61,12 @@ class CallNotes:
             self._note("work", self.id, now)
         return result
 
-    def error(self) -> OSError:
-        """Return an exception for the function to raise."""
-        text = f"error of {self.id}"
-        self._note("fail", self.id, text)
-        return OSError(text)
+    def error(self, oddity: Oddity = "") -> BaseException:
+        """Return an exception for the function to raise. The name of its class is unique."""
+        name = f"error of {self.id}, {secrets.token_hex(2)}"
+        self._note("fail", self.id, name, time.time())
+        base, methods = _ODDITIES[oddity]
+        return type(name, (base,), methods)()
 
 
 def define_job(
@@ -82,6 +92,6 @@ def lock_in(client: Any, mode: str) -> Any:
 
 def nested_mode(scenario: Scenario, outer: Mode) -> str:
     """Return how a call that holds the lock in the mode `outer` asks for it again, if at all."""
-    if scenario.nesting == "shared in a task" and outer != "shared":
-        return "shared"  # a task that a writer starts is meant to wait for it
+    if scenario.kind == "lock" and scenario.nesting == "shared in a task" and outer != "shared":
+        return "shared"  # a task that a writer starts is meant to wait for it, except in a job
     return "" if scenario.nesting == "in on_failure" else scenario.nesting

@@ -5,7 +5,8 @@ stopping   after a pause, a move or a loss, a run makes no fenced write, and is 
 errors     each exception of the function reaches the log, `on_failure` and the history
 own lock   a holder that asks for its lock again gets the lock or an error
 
-Besides, no healthy shard restarts without a cause (calm), and the package logs no bug (bugs).
+Besides, no healthy shard restarts without a cause (calm), the package logs no bug (bugs), and a
+worker stops in time, without closing or cancelling what its jobs still need (closing).
 """
 
 import asyncio
@@ -18,7 +19,7 @@ from typing import Any, Protocol
 from quorate import AsyncClient, LockLost, ServiceError, UsageError
 from quorate._util.tasks import TaskSet
 from quorate.admin.doctor.jobs import examine_jobs
-from support.system.promises.calls import TICK_S, CallNotes
+from support.system.promises.calls import EXIT_S, TICK_S, CallNotes
 from support.system.promises.journal import Call, Journal
 from support.system.promises.scenario import ITEMS, JOB, TTL_S, Scenario, Step, Worker
 from support.system.workload.setting import Violated
@@ -77,6 +78,7 @@ class Checker:
         self._live: dict[str, Worker] = {}
         self._struck: set[str] = set()  # the workers that have been frozen or partitioned
         self._faulty: set[str] = set()  # those that still are
+        self._recovered: set[str] = set()  # those of them that were stopped after all faults
         self._silenced: set[str] = set()  # those that may have ended before they could report
         self._broken: set[str] = set()  # the calls whose lock was broken in a connected worker
         self._is_paused = False
@@ -100,6 +102,7 @@ class Checker:
             await self._check_calm()
             await self._check_errors()
         finally:  # a violation of these may be the cause of another
+            self._check_closing()
             self._check_nesting()
             await self._check_stopping()
         if bugs := self._journal.reports.get("bug"):
@@ -297,6 +300,8 @@ class Checker:
         for one, other in itertools.permutations(first, 2):
             if first[one] < first[other] < last[one] and calls[one].excludes(calls[other]):
                 raise Violated("stopping", f"{calls[one]} has written after {calls[other]}")
+        if late := [call for call in calls.values() if call.worked > call.failed]:
+            raise Violated("stopping", f"the tasks of {late} have gone on after its error")
         # A holder whose lock is broken during a partition notices that only at its own deadline.
         for earlier, later in itertools.combinations(calls.values(), 2):
             overlaps = earlier.started < later.started < earlier.worked - 2 * TTL_S
@@ -307,10 +312,10 @@ class Checker:
 
     async def _check_errors(self) -> None:
         """Stop all workers, which is one more occasion for an error, and wait for the reports."""
-        self._struck = set()  # all have recovered
+        self._recovered, self._struck = self._struck, set()
         for name in list(self._live):
             self._end(name, self._stage.stop)
-        await asyncio.sleep(2 * TICK_S)
+        await asyncio.sleep(EXIT_S if self._stage.has_exact_time else 2 * TICK_S)
         self._stage.read_notes()
         journal = self._journal
         errors = [it for it, call in journal.errors.items() if call.worker not in self._silenced]
@@ -320,6 +325,7 @@ class Checker:
                 f"{error!r} has not reached {place}"
                 for place in ("log", "on_failure", "history")
                 for error in errors
+                if place == "log" or error not in journal.only_logged
                 if not any(error in text for text in journal.reports.get(place, ()))
             ]
 
@@ -328,9 +334,14 @@ class Checker:
                 self._deploy(Worker())
             await self._until("errors", complaint)
 
+    def _check_closing(self) -> None:
+        for worker, complaint in self._journal.complaints:
+            if worker not in self._silenced | self._struck | self._recovered:
+                raise Violated("closing", f"{worker}: {complaint}")
+
     def _check_nesting(self) -> None:
         for outer, inner, outcome in self._journal.answers:
-            expected = {"rejected"} if inner == "exclusive" else {"acquired"}
+            expected = {"rejected"} if inner.startswith("exclusive") else {"acquired"}
             if outer == "semaphore":  # whose holder is neither a reader nor a writer
                 expected = {"acquired", "rejected"}
             if outcome not in {*expected, "unavailable"}:

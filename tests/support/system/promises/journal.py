@@ -2,7 +2,7 @@
 
 import logging
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -25,6 +25,7 @@ class Call:
         started: When it started.
         worked: The last time at which it, or a task that it started, saw no reason to stop.
         hangs: Whether it ignores all requests to stop.
+        failed: When it has raised.
     """
 
     id: str
@@ -36,6 +37,7 @@ class Call:
     started: float
     worked: float = -math.inf
     hangs: bool = False
+    failed: float = math.inf
 
     @property
     def items(self) -> set[int]:
@@ -53,11 +55,13 @@ class Journal:
 
     Attributes:
         calls: The calls by id, in the order of their starts.
-        errors: The call of each exception that a function has raised, by its unique text.
+        errors: The call of each exception that a function has raised, by its unique name.
         reports: The texts that have reached the "log", "on_failure" and the "history".
         problems: The subjects of the present health problems, by worker.
         answers: How each request for a lock that the caller already held has ended.
         companions: The workers whose second job has started.
+        only_logged: The errors that a worker may be unable to store, because it is exiting.
+        complaints: The workers whose jobs were harmed by the way they closed, each with the harm.
     """
 
     calls: dict[str, Call] = field(default_factory=dict)
@@ -66,6 +70,8 @@ class Journal:
     problems: dict[str, list[str]] = field(default_factory=dict)
     answers: list[tuple[str, str, str]] = field(default_factory=list)
     companions: set[str] = field(default_factory=set)
+    only_logged: set[str] = field(default_factory=set)
+    complaints: list[tuple[str, str]] = field(default_factory=list)
 
     def note(self, what: str, *arguments: Any) -> None:
         getattr(self, what)(*arguments)
@@ -79,8 +85,9 @@ class Journal:
     def hang(self, id: str) -> None:
         self.calls[id].hangs = True
 
-    def fail(self, id: str, text: str) -> None:
-        self.errors[text] = self.calls[id]
+    def fail(self, id: str, name: str, at: float) -> None:
+        call = self.errors[name] = self.calls[id]
+        call.failed = at
 
     def report(self, place: str, text: str) -> None:
         self.reports.setdefault(place, set()).add(text)
@@ -96,16 +103,21 @@ class Journal:
 
 
 class LogReports(logging.Handler):
-    """Notes each exception that is logged as an error, and the exceptions that have caused it."""
+    """Notes each exception that is logged, and the exceptions that have caused it."""
 
     def __init__(self, note: Note) -> None:
-        super().__init__(logging.ERROR)
+        super().__init__(logging.WARNING)
         self._note = note
 
     def emit(self, record: logging.LogRecord) -> None:
         if "failed unexpectedly" in (message := record.getMessage()) or "internal_error" in message:
             self._note("report", "bug", message)
-        error = record.exc_info[1] if record.exc_info else None
-        while error is not None:
-            self._note("report", "log", str(error))
-            error = error.__cause__
+        for name in names_in(record.exc_info[1] if record.exc_info else None):
+            self._note("report", "log", name)
+
+
+def names_in(error: BaseException | None) -> Iterator[str]:
+    """Yield the names of the exceptions that a traceback shows."""
+    while error is not None:
+        yield type(error).__name__
+        error = error.__context__ if error.__cause__ is None else error.__cause__

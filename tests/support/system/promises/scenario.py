@@ -23,6 +23,15 @@ type Behaviour = Literal[
     "raises while it stops",
     "hangs once",
 ]
+type Mishap = Literal[
+    "raises and leaves a task", "raises behind a loss", "raises long after a stop"
+]
+type Oddity = Literal["", "no text", "false", "GeneratorExit", "SystemExit"]
+type Cleanup = Literal["", "slow", "raises"]
+type Callback = Literal["", "slow", "hangs at a shutdown"]
+type Opening = Literal[
+    "", "run", "lifespan, object", "object, lifespan", "lifespan, client, object", "object; run"
+]
 type Nesting = Literal["", "exclusive", "shared", "shared in a task", "in on_failure"]
 type Action = Literal[
     "pause",
@@ -91,16 +100,34 @@ class Scenario:
         behaviour: What the function does, unless its worker is broken.
         nesting: How the function asks for the lock that it already holds.
         steps: What then happens, in order.
+        oddity: What is odd about the exceptions that the function raises.
+        cleanup: What the function does in a `finally`. This and the rest are only simulated.
+        callback: How long `on_failure` takes.
+        opening: The blocks around the jobs, outermost first. With any, the function uses an object,
+            in a block of the client. The default is `run` in a block of the client.
+        exits: Whether a worker stops as after `sys.exit`, which cancels all its tasks.
     """
 
     kind: Kind
     workers: tuple[Worker, ...]
-    behaviour: Behaviour = "works"
-    nesting: Nesting = ""
+    behaviour: Behaviour | Mishap = "works"
+    nesting: Nesting | Literal["exclusive in a task"] = ""
     steps: tuple[Step, ...] = ()
+    oddity: Oddity = ""
+    cleanup: Cleanup = ""
+    callback: Callback = ""
+    opening: Opening = ""
+    exits: bool = False
+
+    @property
+    def extras(self) -> dict[str, object]:
+        """The fields after `steps` that do not have their defaults."""
+        names = "oddity", "cleanup", "callback", "opening", "exits"
+        return {name: value for name in names if (value := getattr(self, name))}
 
     def __str__(self) -> str:
         lines = [f"{self.kind}: {self.behaviour}; nested lock: {self.nesting or 'none'}"]
+        lines += [f"{name}: {value}" for name, value in self.extras.items()]
         lines += [f"start {worker}" for worker in self.workers]
         lines += [
             f"after {step.after_s:g} s: {step.action} {step.worker or step.target}"
@@ -146,7 +173,25 @@ def draw_scenario(seed: int) -> Scenario:
     behaviour = "works" if kind == "lock" else draw.choice(get_args(Behaviour.__value__))
     nests = kind == "lock" or draw.random() < 0.3
     nesting = draw.choice(get_args(Nesting.__value__)) if nests else ""
-    return Scenario(kind, workers, behaviour, nesting, tuple(steps))
+    scenario = Scenario(kind, workers, behaviour, nesting, tuple(steps))
+    extras = random.Random(f"{seed} extras")
+    return _with_extras(scenario, extras) if kind != "lock" and extras.random() < 0.5 else scenario
+
+
+def _with_extras(scenario: Scenario, draw: random.Random) -> Scenario:
+    """Vary how the program of a scenario fails, cleans up, opens and closes."""
+    if draw.random() < 0.4:
+        scenario = replace(scenario, behaviour=draw.choice(get_args(Mishap.__value__)))
+    if draw.random() < 0.1:
+        scenario = replace(scenario, nesting="exclusive in a task")
+    return replace(
+        scenario,
+        oddity=draw.choice(get_args(Oddity.__value__)),
+        cleanup=draw.choice(get_args(Cleanup.__value__)),
+        callback=draw.choice(get_args(Callback.__value__)),
+        opening=draw.choice(get_args(Opening.__value__)),
+        exits=draw.random() < 0.3,
+    )
 
 
 def simpler(scenario: Scenario) -> Iterator[Scenario]:
@@ -160,6 +205,8 @@ def simpler(scenario: Scenario) -> Iterator[Scenario]:
             yield replace(scenario, workers=before + after)
         if worker.is_broken:
             yield replace(scenario, workers=(*before, replace(worker, is_broken=False), *after))
+    for name, value in scenario.extras.items():
+        yield replace(scenario, **{name: type(value)()})
     if scenario.nesting:
         yield replace(scenario, nesting="")
     if scenario.behaviour != "works":

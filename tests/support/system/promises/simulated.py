@@ -4,14 +4,18 @@ import asyncio
 import contextlib
 import itertools
 import logging
+import math
 import random
-from collections.abc import Coroutine
+import time
+from collections.abc import AsyncIterator, Coroutine
+from dataclasses import dataclass
 from typing import Any
 
-from quorate import AsyncClient, LockLost, ServiceError, UsageError
+from quorate import AsyncClient, LockLost, ServiceError, Unavailable, UsageError, command
 from quorate._util.tasks import TaskSet
 from support.simulator import World, start_service
 from support.system.promises.calls import (
+    EXIT_S,
     GRACE_S,
     TICK_S,
     TURN_TICKS,
@@ -20,8 +24,23 @@ from support.system.promises.calls import (
     lock_in,
     nested_mode,
 )
-from support.system.promises.journal import Journal, LogReports
+from support.system.promises.journal import Journal, LogReports, names_in
 from support.system.promises.scenario import TTL_S, Scenario, Worker
+
+CLOSING_S = GRACE_S + 3.5
+"""After the grace period, a cleanup takes a tick, and `on_failure` gets 1.5 s. A worker that waits
+for its client's timeout instead needs 4 s."""
+
+
+@dataclass
+class Position:
+    """The object in which a function saves its progress."""
+
+    saves: int = 0
+
+    @command
+    def save(self) -> None:
+        self.saves += 1
 
 
 class SimulatedStage:
@@ -38,16 +57,22 @@ class SimulatedStage:
         self.has_hung = False
         self.scenario = scenario
         self._world = world
-        self._programs: dict[str, asyncio.Future[None]] = {}
+        self._programs: dict[str, tuple[_Program, asyncio.Future[None]]] = {}
         logging.getLogger().addHandler(LogReports(self.journal.note))  # until the run ends
 
     def start(self, name: str, worker: Worker) -> None:
-        self._programs[name] = self._world.host(name).run(_Program(self, name, worker).serve)
+        program = _Program(self, name, worker)
+        self._programs[name] = program, self._world.host(name).run(program.serve)
 
     def stop(self, name: str) -> None:
-        self._programs[name].cancel()
+        program, serving = self._programs[name]
+        program.stopped_at = time.time()
+        if self.scenario.exits:
+            self._world.host(name).run(program.exit)
+        else:
+            serving.cancel()
         # A function that hangs keeps its process alive, until that is killed.
-        asyncio.get_running_loop().call_later(GRACE_S + 2 * TTL_S, self.kill, name)
+        asyncio.get_running_loop().call_later(EXIT_S, self.kill, name)
 
     def kill(self, name: str) -> None:
         self._world.host(name).crash()
@@ -93,23 +118,108 @@ class _Program:
         self._name = name
         self._worker = worker
         self._tasks = TaskSet()
+        self._exits = 0
+        self._has_slow_call = False
+        self.stopped_at = math.inf
 
     async def serve(self) -> None:
-        async with AsyncClient(timeout=TTL_S) as self._client:
-            if self._scenario.kind == "lock":
+        self._client = AsyncClient(timeout=TTL_S)
+        if self._scenario.kind == "lock":
+            async with self._client:
                 return await self._take_turns()
 
-            async def function(run):
-                await self._call(CallNotes(self._note, self._name, run))
+        async def function(run):
+            await self._call_and_clean_up(CallNotes(self._note, self._name, run))
 
-            async def companion() -> None:
-                self._note("accompany", self._name)
+        async def companion() -> None:
+            self._note("accompany", self._name)
 
-            define_job(self._client, self._scenario, self._worker, function, self._on_failure)
-            if self._scenario.kind == "scheduled":
-                self._client.singleton(f"companion-{self._name}", ttl=TTL_S)(companion)
-            self._tasks.spawn(self._keep_noting_health())
-            await self._client.run(grace=GRACE_S)
+        define_job(self._client, self._scenario, self._worker, function, self._on_failure)
+        if self._scenario.kind == "scheduled":
+            self._client.singleton(f"companion-{self._name}", ttl=TTL_S)(companion)
+        self._position = self._client.replicated("position", Position)
+        self._tasks.spawn(self._keep_noting_health())
+        try:
+            await self._run_jobs()
+        except Unavailable as error:
+            self._complain(f"the jobs have stopped with {error!r}")
+        finally:
+            if time.time() > self.stopped_at + CLOSING_S and not self._has_slow_call:
+                self._complain(f"closing has taken {time.time() - self.stopped_at:.1f} s")
+
+    async def _run_jobs(self) -> None:
+        client, opening = self._client, self._scenario.opening or "client, run"
+        blocks = {
+            "client": lambda: client,
+            "object": self._opened_position,
+            "lifespan": lambda: client.lifespan(grace=GRACE_S),
+        }
+        async with contextlib.AsyncExitStack() as stack:
+            if opening == "object; run":
+                await self._position.close()
+            for name in opening.split(", "):
+                if name in blocks:
+                    await stack.enter_async_context(blocks[name]())
+            await (client.run(grace=GRACE_S) if opening.endswith("run") else asyncio.Event().wait())
+
+    @contextlib.asynccontextmanager
+    async def _opened_position(self) -> AsyncIterator[None]:
+        async with contextlib.AsyncExitStack() as stack:
+            while True:  # the worker may start during a fault
+                with contextlib.suppress(Unavailable):
+                    await stack.enter_async_context(self._position)
+                    break
+            yield
+
+    async def exit(self) -> None:
+        """Do what `asyncio.run` does after `sys.exit`."""
+        self._exits += 1
+        journal = self._stage.journal
+        journal.only_logged |= {  # the writes and callbacks that are under way are cancelled too
+            name
+            for name, call in journal.errors.items()
+            if call.worker == self._name and call.failed > time.time() - TICK_S / 10
+        }
+        for task in asyncio.all_tasks() - {asyncio.current_task()}:
+            task.cancel()
+
+    def _complain(self, complaint: str) -> None:
+        self._stage.journal.complaints.append((self._name, complaint))
+
+    def _error(self, call: CallNotes) -> BaseException:
+        return call.error(self._scenario.oddity)
+
+    async def _call_and_clean_up(self, call: CallNotes) -> None:
+        """Save the position when the function starts, and when it ends because it must stop."""
+        try:
+            await self._save()
+            await self._call(call)
+        except asyncio.CancelledError:
+            await self._clean_up(call, is_cancelled=True)
+            raise
+        if call.run.interrupted:
+            await self._clean_up(call, is_cancelled=False)
+
+    async def _clean_up(self, call: CallNotes, *, is_cancelled: bool) -> None:
+        exits = self._exits
+        try:
+            if self._scenario.cleanup:
+                await asyncio.sleep(TICK_S)
+        except asyncio.CancelledError:
+            if is_cancelled and exits == self._exits:
+                self._complain(f"the cleanup of {call.id} was cancelled too")
+            raise
+        await self._save()
+        if self._scenario.cleanup == "raises":
+            raise self._error(call)
+
+    async def _save(self) -> None:
+        if self._scenario.opening:
+            try:
+                async with self._client:
+                    await self._position.call(Position.save)
+            except ServiceError as error:
+                self._complain(f"the object has failed with {error!r}")
 
     async def _keep_noting_health(self) -> None:
         while True:
@@ -130,7 +240,7 @@ class _Program:
     async def _call(self, call: CallNotes) -> None:
         stage = self._stage
         if self._worker.is_broken:
-            raise call.error()
+            raise self._error(call)
         await self._nest(call)
         ticks = TURN_TICKS if self._scenario.kind == "scheduled" else None
         match self._scenario.behaviour:
@@ -142,17 +252,32 @@ class _Program:
                 self._tasks.spawn(self._work(call, None))
             case "raises sometimes" if stage.is_troubled and random.random() < 0.6:
                 await self._work(call, random.choice((0, 1, 5)))
-                raise call.error()
+                raise self._error(call)
             case "raises in shard 0" if call.shard == 0:
-                raise call.error()
+                raise self._error(call)
             case "raises while it stops":
                 with contextlib.suppress(asyncio.CancelledError):
                     await self._work(call, ticks)
                 if call.run.interrupted:
-                    raise call.error()
+                    raise self._error(call)
             case "hangs once" if not stage.has_hung:
-                stage.has_hung = True
+                stage.has_hung = self._has_slow_call = True
                 await self._hang(call)
+            case "raises and leaves a task" if stage.is_troubled:
+                self._tasks.spawn(self._work(call, None))
+                await asyncio.sleep(TICK_S / 2)
+                raise self._error(call)
+            case "raises behind a loss":
+                await self._work_like_a_thread(call, ticks)
+                if not call.run.held:
+                    try:
+                        raise self._error(call)
+                    finally:
+                        call.run.check()
+            case "raises long after a stop":
+                await self._work_like_a_thread(call, ticks)
+                if call.run.interrupted:
+                    await self._raise_late(call)
             case _:
                 await self._work(call, ticks)
 
@@ -162,6 +287,22 @@ class _Program:
                 return
             await self._write_in_trouble(call)
             await asyncio.sleep(TICK_S)
+
+    async def _work_like_a_thread(self, call: CallNotes, ticks: int | None) -> None:
+        with contextlib.suppress(asyncio.CancelledError):
+            await self._work(call, ticks)
+
+    async def _raise_late(self, call: CallNotes) -> None:
+        """Raise after the worker has given up on the function, and before it is killed."""
+        self._has_slow_call = True
+        until = time.time() + GRACE_S + TTL_S + TICK_S
+        while time.time() < until:
+            with contextlib.suppress(asyncio.CancelledError):
+                await asyncio.sleep(until - time.time() + 0.001)
+        error = self._error(call)
+        if time.time() > self.stopped_at + GRACE_S:
+            self._stage.journal.only_logged.add(type(error).__name__)
+        raise error
 
     async def _write_in_trouble(self, call: CallNotes) -> None:
         if self._stage.is_troubled:  # later writes would only slow the simulation down
@@ -181,14 +322,19 @@ class _Program:
                 await asyncio.sleep(TICK_S)
 
     async def _on_failure(self, run: Any, error: BaseException) -> None:
-        self._note("report", "on_failure", str(error))
+        for name in names_in(error):
+            self._note("report", "on_failure", name)
         if self._scenario.nesting == "in on_failure":
             await self._await_answer(run, "any", "exclusive", self._ask("exclusive"))
+        if self._scenario.callback == "slow":
+            await asyncio.sleep(5 * TICK_S)
+        elif self._scenario.callback and self.stopped_at < math.inf:
+            await asyncio.Event().wait()
 
     async def _nest(self, call: CallNotes) -> None:
         if inner := nested_mode(self._scenario, call.mode):
             asking: Any = self._ask(inner)
-            if inner == "shared in a task":
+            if inner.endswith("in a task"):
                 asking = asyncio.create_task(asking)
             await self._await_answer(call.run, call.mode, inner, asking)
 

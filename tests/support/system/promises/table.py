@@ -55,6 +55,9 @@ TABLE = {
     "a singleton fails while it is paused": Scenario(
         "continuous", (SINGLETON,), "raises while it stops", steps=_steps("pause")
     ),
+    "an error has no text": Scenario(
+        "continuous", (SHARDS,), "raises in shard 0", oddity="no text"
+    ),
     "a job takes its own lock": Scenario("scheduled", (Worker(),), nesting="exclusive"),
     "a shard takes the shared lock": Scenario("continuous", (SHARDS,), nesting="shared"),
     "on_failure takes the lock": Scenario(

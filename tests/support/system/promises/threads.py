@@ -121,7 +121,7 @@ class _Program:
 
     def _call(self, call: CallNotes) -> None:
         if self._worker.is_broken:
-            raise call.error()
+            raise call.error(self._scenario.oddity)
         self._nest(call)
         ticks = TURN_TICKS if self._scenario.kind == "scheduled" else None
         match self._scenario.behaviour:
@@ -131,13 +131,13 @@ class _Program:
                 _in_thread(self._work, call, None)
             case "raises sometimes" if not (self._folder / "calm").exists():
                 self._work(call, random.choice((0, 1, 5)))
-                raise call.error()
+                raise call.error(self._scenario.oddity)
             case "raises in shard 0" if call.shard == 0:
-                raise call.error()
+                raise call.error(self._scenario.oddity)
             case "raises while it stops":
                 self._work(call, ticks)
                 if call.run.interrupted:
-                    raise call.error()
+                    raise call.error(self._scenario.oddity)
             case "hangs once" if self._is_first():
                 self._note("hang", call.id)
                 while True:
@@ -173,7 +173,7 @@ class _Program:
             time.sleep(TICK_S)
 
     def _on_failure(self, run: Any, error: BaseException) -> None:
-        self._note("report", "on_failure", str(error))
+        self._note("report", "on_failure", type(error).__name__)
         if self._scenario.nesting == "in on_failure":
             self._ask(run, "any", "exclusive")
 

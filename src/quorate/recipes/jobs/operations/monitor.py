@@ -11,7 +11,7 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from quorate._util import clock
+from quorate._util import clock, greenlets
 from quorate._util.tasks import TaskSet
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import ServiceError
@@ -40,6 +40,8 @@ class JobMonitor:
             worker.on_queued = worker.versions.on_change = check_soon
         self._connection = core.health.indicator("worker")
         self._progress = core.health.indicator("worker")
+        self._greenlets = core.health.indicator("worker")
+        self._starvation = greenlets.StarvationProbe()
         self._heartbeat = core.health.indicator("heartbeat")
         directory = os.environ.get(DIRECTORY_VARIABLE)
         self._file = HeartbeatFile(Path(directory)) if directory else None
@@ -55,7 +57,7 @@ class JobMonitor:
     def stop(self, *, has_failed: bool) -> None:
         """Stop monitoring. After a failure, the heartbeat file remains, and tells the cause."""
         self._tasks.cancel_soon()
-        for indicator in self._connection, self._progress, self._heartbeat:
+        for indicator in self._connection, self._progress, self._greenlets, self._heartbeat:
             indicator.close()
         if has_failed:
             self._write_heartbeat(has_stopped=True)
@@ -69,6 +71,7 @@ class JobMonitor:
                 f"the process was paused, or its event loop blocked, for more than {STALL_S:g} s",
                 "unless the process was paused, move blocking calls out of `async def` functions",
             )
+            self._check_greenlets()
             problems = self._core.health.snapshot().problems
             self._note_blocked_fences(problems)
             for worker in list(self._workers if problems else self._to_check):
@@ -77,6 +80,18 @@ class JobMonitor:
                     self._to_check.pop(worker, None)
             self._write_heartbeat()
             await asyncio.sleep(INTERVAL_S)
+
+    def _check_greenlets(self) -> None:
+        """Report if the blocking functions cannot run, although their locks are being renewed."""
+        if self._starvation.poll() * INTERVAL_S < STALL_S:
+            return self._greenlets.recover()
+        self._greenlets.report(
+            HealthReason.STALLED,
+            "jobs cannot run, because the main thread does not yield to gevent, as in the master "
+            "process of `gunicorn --preload`",
+            "call client.start() in gunicorn's post_worker_init hook, and not on import; in other "
+            "programs, look for a call that blocks although gevent has patched the program",
+        )
 
     def _note_blocked_fences(self, problems: Sequence[HealthProblem]) -> None:
         # To the store, a function that waits at a fence looks as if it were working.

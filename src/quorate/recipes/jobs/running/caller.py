@@ -17,6 +17,7 @@ from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.reporter import Reporter, log_stopping_error
 from quorate.recipes.jobs.signature import bind_run
 from quorate.recipes.jobs.spec import JobSpec
+from quorate.recipes.jobs.status import JobKind
 
 log = logging.getLogger("quorate")
 
@@ -108,13 +109,21 @@ class Caller:
             self._hooks.wrappers_for(run),
             call_wrappers,
             hold.count_as_holder,
-            hold.signal.note_failure,
+            functools.partial(self._note_exit, hold),
         )
         hold.call = self._calls[hold] = call
         call.ended.add_done_callback(lambda _: self._note_end(hold, run))
         if hold.signal.reason is not None:  # shutdown began while the attempt was being recorded
             hold.cancel(hold.signal.reason)
         return call
+
+    def _note_exit(self, hold: LockHold, has_raised: bool) -> None:
+        """React to the end of the function, in its own thread or task."""
+        if has_raised:
+            hold.signal.note_failure()
+        # A singleton or a shard keeps its lock after a return, so its helpers could wait forever.
+        if has_raised or self._spec.definition.kind is JobKind.SCHEDULE:
+            hold.let_helpers_wait()
 
     def _note_end(self, hold: LockHold, run: RunContext) -> None:
         raised = self._calls.pop(hold).failure

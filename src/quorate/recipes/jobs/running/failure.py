@@ -6,6 +6,7 @@ and its `__bool__` may return False. So only `on_failure` and the log get the ex
 
 import asyncio
 import logging
+import traceback
 
 from quorate.store.api.errors import Fenced, LockLost
 
@@ -87,4 +88,8 @@ def _look_behind_stops(
             return stops, None
         stops.append(error)
         error = error.__context__
-    return stops, error
+    # A program may run its event loop in an `except` block, as `asyncio.run` does after `sys.exit`.
+    # That exception is then the context of all others, but was caught outside the function.
+    frames = {frame for stop in stops for frame, _ in traceback.walk_tb(stop.__traceback__)}
+    caught = None if error is None else error.__traceback__
+    return stops, error if caught is not None and caught.tb_frame in frames else None

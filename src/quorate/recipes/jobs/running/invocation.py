@@ -37,7 +37,8 @@ class JobInvocation:
         hooks: Entered around the function, in the task or thread that executes it.
         wrappers: Entered around those. They do not see the function's exception.
         on_start: Called first in each thread or task that executes a part of the function.
-        on_raise: Called in that thread or task as soon as an exception has left the hooks.
+        on_exit: Called in that thread or task as soon as the function has left the hooks, with
+            whether it has raised.
 
     Attributes:
         ended: Done when the function has ended. Wait for it with `asyncio.wait`.
@@ -51,7 +52,7 @@ class JobInvocation:
         hooks: Sequence[Wrapper] = (),
         wrappers: CallWrappers = NO_WRAPPERS,
         on_start: Callable[[], object] = bool,
-        on_raise: Callable[[], object] = bool,
+        on_exit: Callable[[bool], object] = bool,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self.ended: asyncio.Future[None] = self._loop.create_future()
@@ -61,7 +62,7 @@ class JobInvocation:
         self._hooks = hooks
         self._wrappers = wrappers
         self._on_start = on_start
-        self._on_raise = on_raise
+        self._on_exit = on_exit
         self._caller = asyncio.current_task()
         self._cancelled_at: float | None = None
         self._has_outcome = False
@@ -118,7 +119,7 @@ class JobInvocation:
             self._task.cancel()
 
     def _fail(self, error: BaseException) -> None:
-        self._on_raise()
+        self._on_exit(True)
         failure = Failure(error)
         if self.failure is None:
             self.failure = failure
@@ -173,6 +174,8 @@ class JobInvocation:
                     remainder = stack.pop_all(), result
                 else:
                     finished(result, _PLACE)
+            if remainder is None:
+                self._on_exit(False)
 
         def call_in_wrappers() -> None:
             with entered(self._wrappers.of_threads):
@@ -219,6 +222,8 @@ class JobInvocation:
                     wrappers.pop_all()  # the program must not wait for them
                     raise
                 self._fail(error)
+            else:
+                self._on_exit(False)
             self._has_outcome = True
 
     def _leave_task(self, task: asyncio.Task[None]) -> None:

@@ -3,7 +3,7 @@
 from quorate.recipes.jobs.context import StopReason, StopSignal
 from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.running.invocation import JobInvocation
-from quorate.recipes.locks.lock_ownership import record_job_as_holder
+from quorate.recipes.locks.lock_ownership import record_end_of_job, record_job_as_holder
 from quorate.recipes.locks.lock_queue import Contender
 from quorate.store.api.errors import LockLost
 
@@ -63,6 +63,10 @@ class LockHold:
         for contender in self.contender, self.admission:
             if contender is not None:
                 record_job_as_holder(contender)
+
+    def let_helpers_wait(self) -> None:
+        """Let the tasks that the function has left behind queue for the lock."""
+        record_end_of_job(self.contender)
 
     def cancel(self, reason: StopReason) -> None:
         """Ask the function to stop, and cancel it if it is a coroutine, but only once."""

@@ -29,12 +29,18 @@ class RecordQueue:
     def add(self, record: RunRecord) -> None:
         """Write a record soon."""
         self._waiting.append(record)
-        if self._writer is None or self._writer.done():
+        self._start_writer()
+
+    def _start_writer(self) -> None:
+        # After `sys.exit`, `asyncio.run` cancels the writer with all other tasks.
+        if self._writer is None or self._writer.done() or self._writer.cancelling():
             self._writer = asyncio.create_task(self._write_with_retries())
 
     async def flush(self) -> None:
         """Write the remaining records without delay. A cancellation abandons them."""
         self._is_urgent.set()
+        if self._batch or self._waiting:
+            self._start_writer()
         if self._writer is not None:
             await self._writer
 
