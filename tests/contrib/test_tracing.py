@@ -18,9 +18,11 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.trace import StatusCode
 
-from quorate import Client, InvalidType, JobRun, SingletonRun
+from quorate import AsyncClient, Client, InvalidType, JobRun, SingletonRun
+from quorate.client.async_client import scheduler_of
 from quorate.contrib.opentelemetry import instrument, trace_headers
 from quorate.sql import Outbox, create_outbox
+from quorate.testing import job_run
 from support.client.programs import Program
 from support.meta.source import BLOCK, ROOT
 from support.waiting import HANG_S, wait_until
@@ -101,6 +103,17 @@ def test_runs_and_messages_arrive_as_spans_and_metrics(tmp_path: Path) -> None:
         "quorate.outbox.duration": 1,
         "quorate.outbox.delay": 1,
     }
+
+
+def test_an_exception_without_a_text_passes_through_the_span_unchanged() -> None:
+    exporter, provider, client = InMemorySpanExporter(), TracerProvider(), AsyncClient()
+    provider.add_span_processor(SimpleSpanProcessor(exporter))
+    instrument(client, tracer_provider=provider)
+    odd = type("Odd", (Exception,), {"__str__": lambda _: {}["message"]})
+    (hook,) = scheduler_of(client).hooks.wrappers_for(job_run())
+    with pytest.raises(odd), hook():
+        raise odd
+    assert "Odd" in exporter.get_finished_spans()[0].status.description
 
 
 @pytest.mark.slow

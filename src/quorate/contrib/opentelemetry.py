@@ -11,6 +11,7 @@ from quorate._version import __version__
 from quorate.client.async_client import AsyncClient
 from quorate.client.blocking.client import Client
 from quorate.recipes.jobs.context import JobRun, SingletonRun
+from quorate.recipes.jobs.running.failure import describe
 from quorate.sql.outbox.message import OutboxMessage
 
 try:
@@ -151,8 +152,9 @@ def _measured(
         raise
     except BaseException as error:
         outcome = _Outcome.FAILED
-        span.record_exception(error)
-        span.set_status(trace.StatusCode.ERROR, f"{type(error).__name__}: {error}")
+        with contextlib.suppress(Exception):  # a broken `__str__` must not replace the exception
+            span.record_exception(error)
+        span.set_status(trace.StatusCode.ERROR, describe(error))
         raise
     finally:
         if outcome is _Outcome.DONE and run is not None and run.interrupted:

@@ -221,6 +221,33 @@ def test_each_coroutine_has_its_own_connection_which_is_closed_afterwards(tmp_pa
     assert run_with_django(COROUTINES, tmp_path) == ["4"]
 
 
+AT_EXIT = """
+import asyncio, logging, sys, threading
+from asgiref.sync import sync_to_async
+from quorate.contrib.django import client
+
+logging.basicConfig(stream=sys.stdout, level=logging.ERROR)
+started = threading.Event()
+
+@client.singleton("consumer")
+async def consume():
+    await sync_to_async(started.set)()
+    try:
+        await asyncio.Event().wait()
+    finally:
+        print("stopped")
+
+client.start()
+started.wait()
+"""
+
+
+@pytest.mark.slow
+def test_a_coroutine_that_stops_at_exit_does_not_fail_for_lack_of_a_thread(tmp_path: Path) -> None:
+    """Python ends the threads of executors before the jobs are stopped."""
+    assert run_with_django(AT_EXIT, tmp_path) == ["stopped"]
+
+
 OUTBOX = """
 import queue
 import quorate
