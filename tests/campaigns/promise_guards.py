@@ -4,26 +4,32 @@ See `guard_search` for how to run this module.
 """
 
 import asyncio
+import contextlib
+import logging
 from typing import Any
 
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_promises import scenario
 from quorate import ShardRun, SingletonRun
 from quorate.admin.doctor import jobs as doctor
-from quorate.recipes.jobs.context import Remnant, StopReason
+from quorate.recipes.jobs.context import Remnant, StopReason, StopSignal
 from quorate.recipes.jobs.fleet.fallback import Fallback
 from quorate.recipes.jobs.fleet.versions import JobVersions
-from quorate.recipes.jobs.running import lock_hold
+from quorate.recipes.jobs.running import failure, lock_hold
 from quorate.recipes.jobs.running.caller import Caller
+from quorate.recipes.jobs.running.invocation import JobInvocation
 from quorate.recipes.jobs.running.reporter import Reporter
 from quorate.recipes.jobs.running.scheduled_job import ScheduledJob
 from quorate.recipes.jobs.running.singleton import Singleton
+from quorate.recipes.jobs.scheduler import Scheduler
 from quorate.recipes.jobs.shards import shard_plan
 from quorate.recipes.jobs.shards.shard import Shard
 from quorate.recipes.jobs.storage.record_queue import RecordQueue
 from quorate.recipes.jobs.storage.state import DueRun
+from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lease import LeasedKey
-from quorate.recipes.locks import async_lock
+from quorate.recipes.locks import async_lock, lock_ownership
+from quorate.recipes.state_machines.handle import CopyHandle
 from support.system.patches import Patch, nothing, replaced_by, returns
 
 
@@ -74,6 +80,24 @@ def only_by_the_holder(store_error: Any) -> Any:
 
 def without_joining(outer_holds: Any) -> Any:
     return lambda *arguments, **options: (outer_holds(*arguments, **options)[0], [])
+
+
+def drops_a_false_exception(_: Any) -> Any:
+    return lambda self, *arguments, level=logging.ERROR: failure.log.log(
+        level, *arguments, exc_info=self.error
+    )
+
+
+def without_jobs(method: Any) -> Any:
+    async def mutant(self: CopyHandle[Any]) -> Any:
+        self.log.core.kept_for_jobs = None
+        return await method(self)
+
+    return mutant
+
+
+def only_of_the_transport(_: Any) -> Any:
+    return lambda self: self._bind().when_closed()
 
 
 GUARDS = {
@@ -139,6 +163,46 @@ GUARDS = {
     ),
     "a holder joins its own hold as a reader": by_seed(
         (async_lock, "outer_holds", without_joining), "own lock", seed=8
+    ),
+    "a job's tasks are holders of its lock": by_seed(
+        (lock_hold, "record_job_as_holder", replaced_by(lock_ownership.record_holder)),
+        "own lock",
+        seed=14,
+    ),
+    "any exception has a text": by_seed(
+        (failure, "describe", replaced_by(lambda error: f"{type(error).__name__}: {error}")),
+        "errors",
+        seed=63,
+    ),
+    "a false exception is logged": by_seed(
+        (failure.Failure, "log", drops_a_false_exception), "errors", seed=29
+    ),
+    "the error behind a lost lock is reported": by_seed(
+        (failure, "_look_behind_stops", returns(([], None))), "errors", seed=63
+    ),
+    "an error after the grace period is logged": by_seed(
+        (JobInvocation, "report_late", nothing), "errors", seed=34
+    ),
+    "an error stops the tasks of its function": by_seed(
+        (StopSignal, "note_failure", nothing), "stopping", seed=85
+    ),
+    "a function is cancelled once": by_seed(
+        (JobInvocation, "is_cancelled", always(False)), "closing", seed=187
+    ),
+    "the jobs get their grace period after sys.exit": by_seed(
+        (Scheduler, "run", lambda run: lambda self, grace_s: run(self, 0)), "closing", seed=42
+    ),
+    "closing does not wait for on_failure": by_seed(
+        (Reporter, "end_grace", nothing), "closing", seed=19
+    ),
+    "jobs can use a closed object": by_seed(
+        (CopyHandle, "loaded", without_jobs), "closing", seed=6
+    ),
+    "an object loads again after sys.exit": by_seed(
+        (ClientCore, "when_closed", only_of_the_transport), "closing", seed=40
+    ),
+    "a job may enter its client": by_seed(
+        (ClientCore, "kept_open", replaced_by(contextlib.nullcontext)), "closing", seed=6
     ),
 }  # fmt: skip
 

@@ -180,7 +180,8 @@ class _Program:
             for name, call in journal.errors.items()
             if call.worker == self._name and call.failed > time.time() - TICK_S / 10
         }
-        for task in asyncio.all_tasks() - {asyncio.current_task()}:
+        tasks = [task for task in asyncio.all_tasks() if task is not asyncio.current_task()]
+        for task in random.sample(tasks, len(tasks)):
             task.cancel()
 
     def _complain(self, complaint: str) -> None:
@@ -203,8 +204,8 @@ class _Program:
     async def _clean_up(self, call: CallNotes, *, is_cancelled: bool) -> None:
         exits = self._exits
         try:
-            if self._scenario.cleanup:
-                await asyncio.sleep(TICK_S)
+            if self._scenario.cleanup:  # an exit cancels it at the start of the grace period
+                await asyncio.sleep(2 * TICK_S if exits and is_cancelled else TICK_S)
         except asyncio.CancelledError:
             if is_cancelled and exits == self._exits:
                 self._complain(f"the cleanup of {call.id} was cancelled too")
