@@ -31,6 +31,7 @@ from support.servers.ports import HOST
 from support.servers.postgres import CREATE_ROLE, ROLE, Postgres, role_url
 from support.sql.restricted_servers import (
     CATALOG_TABLES,
+    GATE,
     MARKING,
     MYSQL_PRIVILEGES,
     MYSQL_STATEMENTS,
@@ -205,7 +206,7 @@ def test_postgresql_behind_a_pooler(own_postgres, folder):
         (name, how)
         for name in POSTGRESQL
         for how in ("revoked", "failing")
-        if how == "revoked" or name not in CATALOG_TABLES
+        if how == "revoked" or name not in (*CATALOG_TABLES, GATE)
     ],
 )
 def test_postgresql_without_a_function_or_a_catalog(own_postgres, folder, name, how):
@@ -245,6 +246,34 @@ def test_mysql_without_a_privilege_or_behind_a_proxy(own_mysql, folder, lacking)
         database.sql(f"REVOKE {lacking} ON quorate_fence FROM {user}")
     effect = (MYSQL_PRIVILEGES | MYSQL_STATEMENTS).get(lacking, Effect.NONE)
     use_everything(folder, connect, restart, effect, lacking, folder)
+
+
+@pytest.mark.external
+def test_a_failing_lock_function_fails_only_the_store_and_a_fence_that_waits(postgres_server):
+    database = prepared_postgres(postgres_server)
+    make_fail(database, GATE)
+    connect = partial(psycopg.connect, role_url(database))
+    wait_until(lambda: GATE in store_error(role_url(database)))
+    with connect() as first:
+        quorate.fence(first, Held(5))
+        with pytest.raises(psycopg.Error, match=GATE):
+            pass_fence(connect, Held(5))
+
+
+@pytest.mark.external
+def test_a_holder_that_may_not_end_a_session_reports_its_wait(postgres_server, folder):
+    database = prepared_postgres(postgres_server)
+    revoke(database, "pg_terminate_backend")
+    connect = partial(psycopg.connect, role_url(database), options="-c lock_timeout=100")
+    with (
+        quorate.Client(folder, timeout=HANG_S) as client,
+        client.lock("ledger") as lock,
+        connect() as frozen,
+    ):
+        quorate.fence(frozen, Held(1, lineage=lock.lineage))
+        with pytest.raises(psycopg.errors.LockNotAvailable):
+            pass_fence(connect, lock)
+        assert "fence_blocked" in [problem.reason for problem in client.health().problems]
 
 
 @pytest.mark.external

@@ -148,13 +148,15 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
 async def _evaluate_if_permitted(
     sql: SqlConnection, calls: str, functions: Iterable[str]
 ) -> bool | None:
-    """Make three calls, and return the last result; None if the role may not use the functions."""
+    """Make calls of which one has a result, and return that; None if a function is revoked."""
     # A statement that merely mentions a revoked function aborts the caller's transaction, and a
     # savepoint or a separate check would cost each fence a round trip. So the calls are passed as
     # text to `ts_stat`, which executes a query, and needs neither PL/pgSQL nor XML support.
-    query = f"SELECT CAST(CAST(c AS text) AS tsvector) FROM (SELECT {calls}) AS calls (a, b, c)"
-    may = " AND ".join(f"has_function_privilege('{it}', 'EXECUTE')" for it in functions)
-    rows = await sql.fetch(f"SELECT word = 'true' FROM ts_stat(CASE WHEN {may} THEN ? END)", query)
+    query = f"SELECT CAST(concat({calls}) AS tsvector)"
+    may = " AND ".join(
+        f"has_function_privilege(CAST('{it}' AS regprocedure), 'EXECUTE')" for it in functions
+    )
+    rows = await sql.fetch(f"SELECT word = 't' FROM ts_stat(CASE WHEN {may} THEN ? END)", query)
     return bool(rows[0][0]) if rows else None
 
 

@@ -159,7 +159,7 @@ def test_branches_of_other_programs_and_other_stores_are_left_alone(
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]
     wait_until(lambda: problems() == [quorate.HealthReason.WRONG_STORE] * 2)
     assert survivor.outcome(id) is Outcome.UNKNOWN
-    with pytest.raises(DatabaseUnsuitable, match="adopt=True"):
+    with pytest.raises(DatabaseUnsuitable, match=r"another store.*adopt=True"):
         survivor.resolve(id)
     assert len(accounts.prepared()) == 3
 

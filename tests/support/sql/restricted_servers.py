@@ -70,8 +70,11 @@ CATALOG_TABLES = (
 
 MARKING = "pg_advisory_xact_lock_shared", "pg_try_advisory_xact_lock"
 """Each fence of a writer calls these if it may. So it fails if they do, unless they are revoked."""
+GATE = "pg_advisory_xact_lock"
+"""A writer's fence calls this only if it has to wait."""
+
 READERS_GATE = "pg_try_advisory_xact_lock_shared"
-"""Only the fence of a reader calls this, in the same way."""
+"""Each fence of a reader calls this if it may."""
 
 MYSQL_PRIVILEGES = {
     "SELECT": Effect.NO_FENCE,

@@ -20,7 +20,7 @@ from quorate.sql.two_phase.commit import Commit
 from quorate.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.store.transports.postgres import connection, restarts, snapshots
 from quorate.store.transports.postgres.sql_table import SqlTable, open_table
-from quorate.store.transports.postgres.table import Append
+from quorate.store.transports.postgres.table import Append, TablesLocked
 from quorate.store.transports.postgres.url import PostgresUrl
 from support.prerequisites import program
 from support.recipes.object_faults import store_snapshot
@@ -186,6 +186,22 @@ def test_only_one_of_two_processes_appends_a_resumption(server: Postgres) -> Non
         assert kept(heads[2]) == kept(before)
 
     on_table(url, check)
+
+
+def test_a_resumption_that_waits_for_another_is_no_failover(server: Postgres) -> None:
+    """Any other error would begin a grace period, but this one must only be retried."""
+    database = server.create_role_database()
+    take_token(url_of(database))
+    server.restart_cleanly()
+
+    async def check(table: SqlTable) -> None:
+        head = (await table.exchange(None)).head
+        with database.connect() as other:
+            other.execute("SELECT quorate.quorate_lock('default', 'append')")
+            with pytest.raises(TablesLocked):
+                await table.resume(Append(b"entry", head.epoch, head.epoch), head.chain)
+
+    on_table(url_of(database), check)
 
 
 def test_a_connection_resumes_only_the_run_of_the_server_that_it_has_read(server: Postgres) -> None:
@@ -370,6 +386,10 @@ def test_after_a_crash_only_its_own_coordinator_aborts_an_undecided_transaction(
     with pytest.raises(DatabaseUnsuitable, match="crash") as caught:
         accounts.coordinator().resolve(tx.id)
     assert "another store" not in str(caught.value)
+    survivor = accounts.coordinator(recover=True, recovery_delay=0.1)
+    survivor.in_doubt()
+    wait_until(lambda: "crash" in str(accounts.client.health().problems))
+    survivor.close()
     with contextlib.suppress(Exception):  # the crash has broken the coordinator's connection
         owner.in_doubt()
     assert owner.resolve(tx.id) is Outcome.ABORTED
