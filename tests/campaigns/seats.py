@@ -1,7 +1,7 @@
 """The service of examples/seats on PostgreSQL, under traffic and faults.
 
 Three uvicorn servers share a database, which has the store and the tables. Guests order seats, and
-pay at once, around the end of their hold, or never. They repeat each request at any server until it
+pay at once, later, or never. They repeat each request at any server until it
 has a response. In the meantime, servers are killed and replaced by another release, the database
 crashes, and a dump that was taken under traffic is restored.
 
@@ -46,6 +46,8 @@ ORDERS_PER_ROW = 4
 """So many consecutive orders compete for one row, which cannot always seat all of them."""
 ORDERS_PER_STEP = 30
 TIME_TO_PAY_S = 2
+RECENT_HOLDS = 100
+"""A guest who pays late chooses one of so many holds, which somebody may have paid already."""
 OLD, NEW = "old", "new"
 BUSY_HALL = {"ROWS = 8\n": "ROWS = 1_000_000\n", "minutes=1": f"seconds={TIME_TO_PAY_S}"}
 EDITS = {
@@ -142,6 +144,7 @@ class Guests:
         self.orders = 0
         self.should_stop = threading.Event()
         self._ports = ports
+        self._postponed: list[tuple[dict[str, Any], float]] = []
         self._numbers = itertools.count()
 
     def run(self, draw: random.Random) -> None:
@@ -161,11 +164,18 @@ class Guests:
             return self.events.append(f"orders rejected with {status}")
         if status != HTTPStatus.OK:
             raise Violated("response", f"{order} got {status}: {hold}")
-        if draw.random() < 0.25:
-            return self.events.append("holds abandoned")
-        if draw.random() < 0.25:  # the shards look once per second, so this races with the expiry
-            time.sleep(TIME_TO_PAY_S + draw.random())
+        if draw.random() < 0.6:
+            return self._pay(draw, hold, began_s)
+        # Some of the recent holds are open, some are just expiring, and some have expired.
+        self._postponed.append((hold, began_s))
+        if draw.random() < 0.5:
+            self._pay(draw, *draw.choice(self._postponed[-RECENT_HOLDS:]))
+
+    def _pay(self, draw: random.Random, hold: dict[str, Any], ordered_s: float) -> None:
+        began_s = time.monotonic()
         status, body = self._post(draw, f"/holds/{hold['id']}/payment")
+        if status == HTTPStatus.NOT_FOUND:  # only a restore since the order can excuse this
+            began_s = ordered_s
         bookings = {
             HTTPStatus.OK: Booking(body, is_paid=True),
             HTTPStatus.GONE: Booking(hold["seats"], is_paid=False),
