@@ -25,7 +25,7 @@ from unittest import mock
 import quorate
 from quorate import AsyncClient, AsyncLock, AsyncTransaction, LockLost, RequestFailed, ServiceError
 from quorate.recipes.locks import queue_limits
-from quorate.recipes.locks.lock_queue import SHARED
+from quorate.recipes.locks.shared_keys import SHARED
 from support.recipes.simulated_stores import ETCD_API, PACING_STORES, simulated_store
 from support.simulator import World, run_seed
 from support.system.workload.setting import Violated

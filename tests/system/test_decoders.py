@@ -35,7 +35,7 @@ from quorate.recipes.groups import inbox as multicast_inbox
 from quorate.recipes.jobs.fleet.roster import Version
 from quorate.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.recipes.jobs.storage.state import Definition, JobState
-from quorate.recipes.locks.lock_queue import Holder, holder_in
+from quorate.recipes.locks.queue_entries import Holder, holder_in
 from quorate.recipes.objects.calls.instance import CACHED_FIELD_BYTES
 from quorate.recipes.objects.calls.runner import Runner
 from quorate.recipes.objects.commit import transactions

@@ -18,7 +18,7 @@ from quorate.client import deletions
 from quorate.client.async_client import core_of
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lock_fence import active_fences
-from quorate.recipes.locks.lock_queue import evict_holders
+from quorate.recipes.locks.queue_inspection import evict_holders
 from quorate.recipes.objects.commit.committer import BATCH_FENCES_MAX
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.sql import Coordinator, FileDirectory

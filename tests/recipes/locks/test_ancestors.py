@@ -68,13 +68,12 @@ async def family(world, tmp_path, store="one replica"):
 
     async def start(pid, *, shared=True, work=hold):
         patch.setattr(lock_queue, "Holder", lambda host, _, *rest: real(host, pid, *rest))
-        patch.setattr(lock_queue, "holder_in", lambda value: decode(value, real))
         lock = client.lock("catalog", shared=shared, ttl=600)
         tasks.append(asyncio.create_task(work(lock), context=Context()))
         await asyncio.sleep(3 if pid == CHILD else 0.3)
         return tasks[-1]
 
-    real, decode, tasks = lock_queue.Holder, lock_queue.decode_json, []
+    real, tasks = lock_queue.Holder, []
     with simulated_store(world, store) as running, pytest.MonkeyPatch.context() as patch:
         patch.setattr("tempfile.tempdir", str(tmp_path))
         patch.setattr(process_info, "is_ancestor", lambda pid: pid == PARENT)

@@ -19,7 +19,7 @@ from quorate.errors import UsageError
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.locks.lock_base import wait_seconds
 from quorate.recipes.locks.lock_ownership import outer_holds
-from quorate.recipes.locks.lock_queue import LockSpec
+from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.store.api.errors import LockLost, ServiceError, Unavailable
 from quorate.store.api.store_ids import lineage_of
 from quorate.store.transports.native.dispatcher import TIMED_OUT

@@ -13,15 +13,11 @@ import pytest
 from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.errors import UsageError
 from quorate.recipes.keys.lease import WATCH_AFTER_S
-from quorate.recipes.locks import lock_queue
-from quorate.recipes.locks.lock_queue import (
-    Contender,
-    Holder,
-    LockSpec,
-    evict_holders,
-    is_locked,
-    list_queues,
-)
+from quorate.recipes.locks import queue_inspection
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.recipes.locks.lock_spec import LockSpec
+from quorate.recipes.locks.queue_entries import Holder
+from quorate.recipes.locks.queue_inspection import evict_holders, is_locked, list_queues
 from quorate.recipes.locks.shared_keys import HeldKey
 from quorate.store.api import framing, messages
 from quorate.store.api.items import Change, KeyEvent
@@ -472,7 +468,7 @@ async def test_the_first_keys_of_a_semaphore_are_its_holders(world: World) -> No
     core = scripted_core()
     core.read_queue.side_effect = lambda _, count, *rest: RangeResult(tuple(queue[:count]))
     snapshot = Change(1, tuple(KeyEvent(each.key, each) for each in queue))
-    with mock.patch.object(lock_queue, "visible_snapshot", return_value=snapshot):
+    with mock.patch.object(queue_inspection, "visible_snapshot", return_value=snapshot):
         assert [entry.holds for entry in await list_queues(core, None)] == [True, True, False]
     assert await is_locked(LockSpec(core, "a", TTL_S, permits=2))
     assert await evict_holders(core, "a", None)

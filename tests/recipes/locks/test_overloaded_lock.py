@@ -12,6 +12,7 @@ from quorate import AsyncClient
 from quorate._util import clock
 from quorate.recipes.keys.lease import WATCH_AFTER_S
 from quorate.recipes.locks.lock_queue import LONG_QUEUE, Contender
+from quorate.recipes.locks.queue_waiter import Waiter
 from support.recipes.simulated_stores import ETCD_API, simulated_store
 from support.simulator import World, simulate
 
@@ -73,7 +74,7 @@ async def test_a_waiter_whose_time_is_up_acquires_only_a_lock_that_is_its_own(
             await client.put("ready", "", timeout=30)
             ahead = [client.semaphore("hot", LONG_QUEUE) for _ in range(LONG_QUEUE)]
             await asyncio.gather(*(holder.acquire() for holder in ahead))
-            with mock.patch.object(Contender, "_wait_until_first", miss_the_news):
+            with mock.patch.object(Waiter, "wait_until_first", miss_the_news):
                 waiter = Contender(client.lock("hot", wait=1)._spec)
                 acquisition = asyncio.create_task(waiter.acquire())
                 await asyncio.sleep(0.1)
@@ -85,6 +86,6 @@ async def test_a_waiter_whose_time_is_up_acquires_only_a_lock_that_is_its_own(
                 await client.lock("hot").acquire()
             pauses = itertools.count(0, 1.1 * WATCH_AFTER_S if mishap == "pause" else 0)
             paused_clock = mock.Mock(now=lambda: clock.now() + next(pauses))
-            with mock.patch("quorate.recipes.locks.lock_queue.clock", paused_clock):
+            with mock.patch("quorate.recipes.locks.queue_waiter.clock", paused_clock):
                 (outcome,) = await asyncio.gather(acquisition, return_exceptions=True)
             assert (waiter.held, isinstance(outcome, TimeoutError)) == (acquires, not acquires)

@@ -17,7 +17,7 @@ from quorate.client.async_jobs import AsyncJobs
 from quorate.errors import UsageError
 from quorate.recipes.jobs.operations.control import JobControl
 from quorate.recipes.jobs.operations.summary import summarize
-from quorate.recipes.locks.lock_queue import QueueEntry
+from quorate.recipes.locks.queue_entries import QueueEntry
 from quorate.recipes.objects.maintenance.control import state_preview
 from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, ExaminationAborted
 from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN, ObjectSummary

@@ -29,7 +29,8 @@ from quorate.client.blocking.client import Client
 from quorate.errors import UsageError
 from quorate.recipes.locks.async_lock import AsyncLock
 from quorate.recipes.locks.lock_base import command_environment
-from quorate.recipes.locks.lock_queue import GracePeriod, QueueEntry
+from quorate.recipes.locks.lock_queue import GracePeriod
+from quorate.recipes.locks.queue_entries import QueueEntry
 from quorate.store.api.errors import LockLost, ServiceError
 
 # The exit codes of `quorate lock` itself. The first three follow sysexits.h, and the others follow

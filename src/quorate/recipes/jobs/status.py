@@ -7,7 +7,7 @@ import msgspec
 
 from quorate._platform import shell
 from quorate._util.decoding import TIMESTAMP_MAX
-from quorate.recipes.locks.lock_queue import Holder
+from quorate.recipes.locks.queue_entries import Holder
 
 STABLE_S = 15.0
 """How long a singleton or a shard must run before it counts as recovered."""

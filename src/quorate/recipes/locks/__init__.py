@@ -2,7 +2,12 @@
 
 | module | duty |
 | --- | --- |
-| `lock_queue` | the FIFO queue of leased keys behind every lock and semaphore |
+| `lock_queue` | joins, holds and leaves the FIFO queue of leased keys behind every lock |
+| `lock_spec` | the validated arguments of a lock |
+| `queue_entries` | what a key in a queue says, and which keys hold the lock |
+| `queue_waiter` | follows the keys ahead of a contender |
+| `queue_inspection` | reads queues without joining them, and evicts holders |
+| `self_deadlock` | rejects a wait for the caller's own acquisitions |
 | `queue_limits` | what the readers of one client know about the limits in a queue |
 | `ancestors` | lets a process find the key of a reader that has started it |
 | `shared_keys` | lets a nested reader use the key of the holder around it |

@@ -6,7 +6,8 @@ from typing import Self
 import msgspec
 
 from quorate.recipes.locks.holder_tokens import granting_id, token_of
-from quorate.recipes.locks.lock_queue import Holder, LockSpec, holder_in
+from quorate.recipes.locks.lock_spec import LockSpec
+from quorate.recipes.locks.queue_entries import Holder, holder_in
 from quorate.store.api.items import Item
 from quorate.store.api.lock_values import published_value
 from quorate.store.api.values import Duration, optional_seconds, prefix_end

@@ -10,7 +10,7 @@ from quorate._platform import process_info
 from quorate.client.async_client import core_of
 from quorate.recipes.jobs.operations.lock_notes import annotate
 from quorate.recipes.locks import ancestors
-from quorate.recipes.locks.lock_queue import LockSpec
+from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.store.api.messages import Txn
 from support.recipes.jobs.shards import JOB, Fleet
 from support.simulator import World, simulate

@@ -31,7 +31,8 @@ from quorate.recipes.jobs.spec import JobSpec
 from quorate.recipes.jobs.storage.repository import JobRepository
 from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState
 from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.locks.lock_queue import Contender, evict_holders
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.recipes.locks.queue_inspection import evict_holders
 from support.recipes.jobs.memory_store import MemoryStore
 from support.recipes.jobs.office import PERIOD_S, TTL_S, Office
 from support.simulator import World, simulate

@@ -21,7 +21,7 @@ from quorate import (
     Unavailable,
     WritesLost,
 )
-from quorate.recipes.locks.lock_queue import Contender, GracePeriod
+from quorate.recipes.locks.lock_queue import GracePeriod
 from quorate.store.api import messages
 from quorate.store.replication.watchers import Watchers
 from quorate.store.transports.postgres import notifications, snapshots
@@ -249,7 +249,7 @@ async def test_a_release_just_before_a_wait_begins_is_not_missed(world: World) -
         holders = [(program, await program(acquire, program)) for program in (a, b)]
         first = c(acquire, c)
         await asyncio.sleep(0.2)
-        with mock.patch.object(Contender, "_reject_deadlock", delay):
+        with mock.patch("quorate.recipes.locks.lock_queue.reject_deadlock", delay):
             second = c(acquire, c)
             await asyncio.sleep(0.01)
             for program, semaphore in holders:

@@ -28,7 +28,7 @@ from quorate.recipes.jobs.running.supervisor import RETRY_S
 from quorate.recipes.jobs.spec import JobSpec
 from quorate.recipes.jobs.status import JobKind
 from quorate.recipes.jobs.storage.state import JobState
-from quorate.recipes.locks.lock_queue import is_locked
+from quorate.recipes.locks.queue_inspection import is_locked
 
 HEAD_START_S = 2 * RETRY_S
 """How long other workers leave a job to its owner after an outage. The owner can then record the

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from quorate.recipes.jobs.status import STABLE_S, JobStatus, job_argument
 from quorate.recipes.jobs.storage.state import WORKER_LOST
 from quorate.recipes.locks.fencing import waits
-from quorate.recipes.locks.lock_queue import Holder
+from quorate.recipes.locks.queue_entries import Holder
 
 SECOND_LOOK_S = 3.0
 """How long a state in `MAY_PASS` must last to be a problem. A takeover takes up to 2 s."""

@@ -17,7 +17,7 @@ from quorate.recipes.jobs.storage.state import WORKER_LOST, JobState, as_datetim
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import name_in
 from quorate.recipes.locks.holder_tokens import granting_id, token_of
-from quorate.recipes.locks.lock_queue import holder_in
+from quorate.recipes.locks.queue_entries import holder_in
 from quorate.store.api.items import Item
 
 LATE_S = 1.0

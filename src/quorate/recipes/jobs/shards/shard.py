@@ -24,7 +24,8 @@ from quorate.recipes.jobs.shards.shard_locks import (
 )
 from quorate.recipes.jobs.status import STABLE_S, RunOutcome
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, JobState, Layout, storable
-from quorate.recipes.locks.lock_queue import Contender, LockSpec
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.store.api.errors import ACCESS_ERRORS, ServiceError
 
 log = logging.getLogger("quorate")

@@ -12,7 +12,8 @@ from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.operations.job_health import SETTLE_S
 from quorate.recipes.jobs.running.worker import Worker
-from quorate.recipes.locks.lock_queue import TTL_MAX_S, Contender, LockSpec
+from quorate.recipes.locks.lock_queue import Contender
+from quorate.recipes.locks.lock_spec import TTL_MAX_S, LockSpec
 from quorate.store.api.store_ids import fencing_token
 
 POLL_S = 0.05

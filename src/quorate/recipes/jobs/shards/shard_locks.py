@@ -16,7 +16,7 @@ from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
-from quorate.recipes.locks.lock_queue import Holder, holder_in
+from quorate.recipes.locks.queue_entries import Holder, holder_in
 from quorate.store.api.items import Change, Item
 from quorate.store.api.key_layout import LOCKS_PREFIX
 from quorate.store.api.messages import Range
