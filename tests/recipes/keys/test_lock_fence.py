@@ -3,6 +3,8 @@
 import asyncio
 import contextlib
 import contextvars
+import subprocess
+import sys
 from collections.abc import Awaitable, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -567,3 +569,69 @@ async def test_a_transaction_that_leaves_no_room_for_its_fence_is_told_why(site)
             await site.client.txn(absent, then=puts)
         assert await site.client.count(prefix="new/") == 0
         assert (await site.client.txn(absent, then=puts[1:])).succeeded
+
+
+POOLS = """
+import asyncio, sys, threading
+from concurrent.futures import ThreadPoolExecutor
+import quorate
+
+def outcome(write):
+    try:
+        return write() and "written"
+    except quorate.LockLost:
+        return "lost"
+
+def put():
+    return outcome(lambda: client.put("report", ""))
+
+def put_again(lock):
+    with lock.fenced():
+        return put()
+
+async def put_in_a_loop(lock):
+    return put_again(lock)
+
+async def outlive_block():
+    has_ended, has_begun = threading.Event(), threading.Event()
+
+    def wait_and_put():
+        has_begun.set()
+        has_ended.wait()
+        return put()
+
+    async def put_in_task():
+        await asyncio.to_thread(has_ended.wait)
+        return put()
+
+    with client.lock("report") as lock, lock.fenced():
+        work = asyncio.gather(asyncio.to_thread(wait_and_put), put_in_task())
+        await asyncio.to_thread(has_begun.wait)  # the pool has started its threads in the block
+    has_ended.set()
+    return await work
+
+with quorate.Client(sys.argv[1], timeout=600) as client:
+    for later in (
+        lambda lock: put(),
+        lambda lock: outcome(client.atomic(lambda t: t.put("report", "") or True)),
+        put_again,
+        lambda lock: asyncio.run(put_in_a_loop(lock)),
+    ):
+        with ThreadPoolExecutor(1) as pool:
+            with client.lock("report") as lock, lock.fenced():
+                pool.submit(put_again, lock).result()
+            with client.lock("report") as lock:
+                print(pool.submit(later, lock).result())
+    print(*asyncio.run(outlive_block()))
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("inherits", [0, 1])
+def test_a_pool_forgets_an_ended_block_but_the_work_of_the_block_does_not(tmp_path, inherits):
+    """A pool starts its thread inside a block, and is used in four ways after the block. Then a
+    task and a call of `to_thread` outlive their block and its lock, and must not write."""
+    option = f"thread_inherit_context={inherits}"
+    command = [sys.executable, "-X", option, "-c", POOLS, tmp_path / "store"]
+    output = subprocess.check_output(command, text=True, timeout=HANG_S)
+    assert output.split() == ["written"] * 4 + ["lost"] * 2
