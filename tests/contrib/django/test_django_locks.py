@@ -283,3 +283,47 @@ def test_without_the_app_a_lock_also_lasts_until_the_commit(tmp_path: Path, wher
     second block would wait for its own commit if it could not take the lock over."""
     write_project(tmp_path, "INSTALLED_APPS = ['shop']", script=WITHOUT_APP)
     assert "done" in manage(tmp_path, "shell", "-c", f"import shop.script  # {where}")
+
+
+CONSECUTIVE = """
+import math
+from concurrent.futures import ThreadPoolExecutor
+from threading import Barrier
+from unittest import mock
+
+import quorate
+from django.db import transaction
+from quorate.client.blocking import kept_locks
+
+both = Barrier(2)
+
+def transfer(first, second, wait=None):
+    with transaction.atomic():
+        with other.lock(first):
+            both.wait()
+        lock = client.lock(second, wait=wait)
+        assert lock.acquire()
+        lock.release()
+
+with (
+    quorate.Client("./store", timeout=60) as client,
+    quorate.Client("./store", timeout=60) as other,
+    mock.patch.multiple(kept_locks, LIMITS_S=(0.1, 0.2), POLL_S=0.02),
+    ThreadPoolExecutor(2) as pool,
+):
+    for wait in 600, math.inf:
+        patient = pool.submit(transfer, "ada", "bob", wait)
+        error = pool.submit(transfer, "bob", "ada").exception()
+        assert isinstance(error, quorate.UsageError) and "'ada'" in str(error), error
+        assert "'bob'" in str(error)
+        patient.result()
+print("done")
+"""
+
+
+@pytest.mark.slow
+def test_transactions_with_consecutive_locks_do_not_wait_for_each_other_forever(tmp_path):
+    """Each transaction keeps its first lock, which belongs to another client, and waits for the
+    other's. One has an explicit `wait`, so that always the other one fails."""
+    write_project(tmp_path, "INSTALLED_APPS = ['shop']", script=CONSECUTIVE)
+    assert "done" in manage(tmp_path, "shell", "-c", "import shop.script")

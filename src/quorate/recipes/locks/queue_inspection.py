@@ -9,6 +9,7 @@ from quorate.recipes.keys.prefix_snapshot import visible_snapshot
 from quorate.recipes.locks.holder_tokens import granting_id, token_of
 from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.recipes.locks.queue_entries import QueueEntry, admits, count_holders, holder_in
+from quorate.recipes.locks.shared_keys import SHARED
 from quorate.store.api.items import Item
 from quorate.store.api.key_layout import LOCKS_PREFIX
 
@@ -36,6 +37,12 @@ async def is_locked(spec: LockSpec) -> bool:
     """Return whether a new contender would have to wait."""
     head = await spec.core.read_queue(spec.prefix, spec.permits, None, None)
     return not admits(spec.permits, [holder_in(item.value).permits for item in head.items])
+
+
+async def has_waiters(spec: LockSpec) -> bool:
+    """Return whether anybody waits for a lock that the caller holds."""
+    head = await spec.core.read_queue(spec.prefix, min(spec.permits + 1, SHARED), None, None)
+    return count_holders(head.items) < len(head.items)
 
 
 async def evict_holders(core: ClientCore, name: str, timeout: float | None) -> bool:

@@ -1,0 +1,73 @@
+"""A transaction that keeps a lock limits its own wait, but only while somebody waits for it."""
+
+import asyncio
+import contextvars
+
+import pytest
+
+from quorate import UsageError
+from quorate.client.blocking.kept_locks import acquire_unless_deadlocked
+from quorate.recipes.locks.lock_queue import Contender
+from support.recipes.objects import on_site
+
+
+async def acquired(lock):
+    contender = Contender(lock._spec)
+    await contender.acquire()
+    return contender
+
+
+def start(work):
+    return asyncio.create_task(work, context=contextvars.Context())
+
+
+async def transfer(client, kept, name):
+    """Wait for a lock while another is kept, and release both, as a transaction does at its end."""
+    second = Contender(client.lock(name, ttl=600)._spec)
+    try:
+        await acquire_unless_deadlocked(second, [kept])
+    finally:
+        await kept.release()
+        await second.release()
+
+
+@pytest.mark.slow
+@on_site
+async def test_one_of_two_transactions_in_a_deadlock_fails_after_20_to_30_seconds(site):
+    """With equal limits, both would fail in each of the three rounds."""
+    client = site.client
+    for _ in range(3):
+        ada, bob = [await acquired(client.lock(name, ttl=600)) for name in ("ada", "bob")]
+        began = site.world.now
+        transfers = transfer(client, ada, "bob"), transfer(client, bob, "ada")
+        outcomes = await asyncio.gather(*transfers, return_exceptions=True)
+        assert {type(outcome) for outcome in outcomes} == {UsageError, type(None)}
+        assert 20 <= site.world.now - began <= 30.1
+        assert not await client.locks()
+
+
+@pytest.mark.slow
+@on_site
+async def test_the_limit_counts_only_while_somebody_waits_for_the_kept_lock(site):
+    """The transaction waits for a slow holder. Other holders of the kept lock are no waiters, and a
+    waiter that leaves after 15 s is too short. Only the waiter that stays ends the wait."""
+    client = site.client
+    await acquired(client.lock("slow", ttl=600))
+    for kept, beside in (
+        (client.lock("kept", ttl=600), 0),
+        (client.lock("kept", ttl=600, shared=True), 2),
+        (client.semaphore("kept", 2, ttl=600), 1),
+    ):
+        holders = [await acquired(kept) for _ in range(1 + beside)]
+        waiting = start(transfer(client, holders[0], "slow"))
+        await asyncio.sleep(35)
+        assert not await client.lock("kept").acquire(timeout=15)
+        await asyncio.sleep(5)
+        waiter = start(acquired(client.lock("kept", ttl=600)))
+        await asyncio.sleep(19)
+        assert not waiting.done()
+        with pytest.raises(UsageError, match=r"'slow'.*'kept'"):
+            await asyncio.wait_for(waiting, 12)
+        for holder in holders:
+            await holder.release()
+        await (await waiter).release()
