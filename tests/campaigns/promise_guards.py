@@ -74,6 +74,10 @@ def only_after_the_last_attempt(call: Any) -> Any:
     return mutant
 
 
+def without_idle_work(codes: Any) -> Any:
+    return {state: code for state, code in codes.items() if code != "job_not_running"}
+
+
 def only_by_the_holder(store_error: Any) -> Any:
     return lambda self, hold, context, error, change: self._worker.update_run(hold, change)
 
@@ -129,7 +133,7 @@ GUARDS = {
         (Caller, "_report_if_stuck", skipped), "progress", seed=661
     ),
     "the doctor names work that does not run": by_seed(
-        (doctor, "_idle_parts", returns(set())), "progress", seed=65
+        (doctor, "_CODES", without_idle_work), "progress", seed=65
     ),
     "a job starts when its name is free": by_seed(
         (JobVersions, "check_name", keeps_waiting), "progress", seed=191

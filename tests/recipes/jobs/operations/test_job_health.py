@@ -12,10 +12,10 @@ import pytest
 from quorate import HealthReason, JobKind, StoreFull, Unavailable
 from quorate.errors import BadMessage
 from quorate.recipes.jobs.operations import job_health
-from quorate.recipes.jobs.operations.job_health import SETTLE_S, STABLE_S, JobHealth
+from quorate.recipes.jobs.operations.job_health import SETTLE_S, JobHealth
 from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.status import job_argument
-from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState
+from quorate.recipes.jobs.storage.state import Definition, JobState
 from quorate.store.health import registry
 from quorate.store.health.registry import STALL_S, HealthRegistry
 from support.recipes.jobs.workers import Workers
@@ -23,8 +23,6 @@ from support.simulator import World, simulate
 
 SINGLETON = Definition(JobKind.SINGLETON)
 SCHEDULE = Definition(JobKind.SCHEDULE, interval_s=1)
-RUNNING = [DueRun(0, attempt=Attempt(1, "worker", 0))]
-TTL_S = 10
 NO_TABLE = OSError("no such table: quorate_outbox")
 
 
@@ -37,7 +35,7 @@ def now() -> Iterator[mock.Mock]:
 
 
 def health_of(definition: Definition) -> JobHealth:
-    return JobHealth(HealthRegistry(), "job", definition, TTL_S, "shop")
+    return JobHealth(HealthRegistry(), "job", definition, "shop")
 
 
 def state_of(definition: Definition, **fields: Any) -> JobState:
@@ -67,29 +65,6 @@ def test_the_failure_of_a_singleton_is_diagnosed_and_that_of_a_run_is_a_warning(
 
 
 @pytest.mark.parametrize(
-    ("state", "after_s", "has_recovered"),
-    [
-        (state_of(SCHEDULE), SETTLE_S - 1, False),
-        (state_of(SCHEDULE), SETTLE_S + 1, True),
-        (state_of(SCHEDULE, failures=1, runs=RUNNING), STABLE_S + 1, False),
-        (state_of(SINGLETON, failures=1, runs=RUNNING), STABLE_S - 1, False),
-        (state_of(SINGLETON, failures=1, runs=RUNNING), STABLE_S + 1, True),
-        (state_of(SINGLETON, failures=1), STABLE_S + 1, False),
-    ],
-)
-def test_a_failure_ends_after_a_success_or_once_a_singleton_keeps_running(
-    now: mock.Mock, state: JobState, after_s: float, has_recovered: bool
-) -> None:
-    health = health_of(state.definition)
-    now.return_value = 100
-    health.report_failure(Failure(OSError()))
-    health.check(state, None)
-    now.return_value += after_s
-    health.check(state, None)
-    assert bool(reasons(health)) != has_recovered
-
-
-@pytest.mark.parametrize(
     ("error", "renewed_at", "after_s", "has_recovered"),
     [
         (Unavailable("no leader"), 1, 3, False),
@@ -114,7 +89,7 @@ def test_a_deployment_is_reported_only_if_it_lasts(now: mock.Mock, reason: Healt
         now.return_value += SETTLE_S + 1
         health.check_name([], has_mixed_code=cause is HealthReason.MIXED_CODE)
         active = SINGLETON if cause is HealthReason.VERSION_INACTIVE else SCHEDULE
-        health.check(state_of(active), None)
+        health.check(state_of(active), may_be_waiting=False)
         return health.has_suspicion, reasons(health)
 
     health = health_of(SCHEDULE)
@@ -128,37 +103,14 @@ def test_a_name_clash_replaces_the_inactive_version_that_it_causes(now: mock.Moc
     for modules in [], [], ["billing", "search"]:
         now.return_value += SETTLE_S + 1
         health.check_name(modules, has_mixed_code=False)
-        health.check(state_of(SINGLETON), None)
+        health.check(state_of(SINGLETON), may_be_waiting=False)
     assert reasons(health) == {HealthReason.JOB_NAME_CLASH}
-
-
-@pytest.mark.parametrize(
-    ("state", "queued_at", "is_reported"),
-    [
-        (state_of(SCHEDULE, recorded=1), 0, True),
-        (state_of(SCHEDULE), 2, False),
-        (state_of(SCHEDULE), None, False),
-        (state_of(SCHEDULE, runs=RUNNING), 0, False),
-        (state_of(SINGLETON), 0, True),
-        (state_of(SINGLETON, recorded=1), 0, True),
-        (state_of(SINGLETON, recorded=1, is_held=True), 0, False),
-        (state_of(SINGLETON, recorded=1, retry_at=30), 0, False),
-    ],
-)
-def test_a_long_wait_for_the_lock_is_reported_unless_a_worker_may_hold_it(
-    now: mock.Mock, state: JobState, queued_at: float | None, is_reported: bool
-) -> None:
-    health = health_of(state.definition)
-    health.check(state, None)
-    now.return_value = TTL_S + SETTLE_S + 1
-    health.check(state, queued_at)
-    assert reasons(health) == ({HealthReason.LOCK_HELD} if is_reported else set())
 
 
 def test_an_unusable_state_is_reported_until_it_is_replaced() -> None:
     health = health_of(SCHEDULE)
     health.check_state(BadMessage("not JSON"))
-    health.check(None, None)
+    health.check(None, may_be_waiting=False)
     assert reasons(health) == {HealthReason.INVALID_VALUE}
     health.check_state(None)
     assert not reasons(health)
@@ -166,7 +118,7 @@ def test_an_unusable_state_is_reported_until_it_is_replaced() -> None:
 
 def test_a_remedy_names_the_namespace_and_all_problems_end_with_the_worker() -> None:
     health = health_of(SCHEDULE)
-    health.check(state_of(SCHEDULE, is_paused=True), None)
+    health.check(state_of(SCHEDULE, is_paused=True), may_be_waiting=False)
     assert "resume job --namespace shop" in health._registry.snapshot().problems[0].remedy
     health.check_name(["billing", "search"], has_mixed_code=False)
     health.close()

@@ -21,7 +21,8 @@ class Monitored:
     def __init__(self) -> None:
         self.store = mock.Mock(health=HealthRegistry(), timeout=5, renewed_at=math.inf)
         self.store.get = mock.AsyncMock()
-        self.worker = mock.Mock(is_quiet=True)
+        self.store.target.failover.return_value = None
+        self.worker = mock.Mock(is_quiet=True, health=mock.Mock(wants_look=False))
         self.file = mock.Mock()
         os.environ[DIRECTORY_VARIABLE] = "health"  # of the simulated host
         with mock.patch.object(monitor, "HeartbeatFile", return_value=self.file):

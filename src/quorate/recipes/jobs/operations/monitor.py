@@ -13,6 +13,7 @@ from pathlib import Path
 
 from quorate._util import clock, greenlets
 from quorate._util.tasks import TaskSet
+from quorate.recipes.jobs.operations.observation import JobLocks, observe
 from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import ServiceError
 from quorate.store.health.heartbeat import DIRECTORY_VARIABLE, HeartbeatFile
@@ -21,6 +22,8 @@ from quorate.store.health.registry import STALL_S
 lazy from quorate.recipes.jobs.running.worker import Worker
 
 INTERVAL_S = 1.0
+LOOK_PAUSE_S = 0.05
+"""The least delay between two reads of locks. In an overload, all jobs of all workers wait."""
 PROBE_AFTER_S = 4.0
 """The store is probed only if no lease was renewed for this long. With the default TTL, a worker
 renews its registration every 3.3 s, so monitoring costs no requests while the store is up."""
@@ -47,6 +50,7 @@ class JobMonitor:
         self._file = HeartbeatFile(Path(directory)) if directory else None
         self._tasks = TaskSet()
         self._had_blocked_fence = False
+        self._is_looking = False
 
     def start(self) -> None:
         """Start monitoring, on the event loop that runs the workers."""
@@ -74,10 +78,17 @@ class JobMonitor:
             self._check_greenlets()
             problems = self._core.health.snapshot().problems
             self._note_blocked_fences(problems)
-            for worker in list(self._workers if problems else self._to_check):
+            checks_all = problems or self._core.target.failover()
+            for worker in list(self._workers if checks_all else self._to_check):
                 worker.check_health()
                 if worker.is_quiet:
                     self._to_check.pop(worker, None)
+                else:
+                    self._to_check.setdefault(worker)
+            waiting = [worker for worker in self._to_check if worker.health.wants_look]
+            if waiting and not self._is_looking:
+                self._is_looking = True
+                self._tasks.spawn(self._look_at(waiting))
             self._write_heartbeat()
             await asyncio.sleep(INTERVAL_S)
 
@@ -92,6 +103,28 @@ class JobMonitor:
             "call client.start() in gunicorn's post_worker_init hook, and not on import; in other "
             "programs, look for a call that blocks although gevent has patched the program",
         )
+
+    async def _look_at(self, workers: Sequence[Worker]) -> None:
+        """Read the locks of some jobs, one at a time, and show each worker what they say."""
+        try:
+            for worker in workers:
+                if worker.health.wants_look and not worker.stopping.is_set():
+                    began = clock.now()
+                    await self._look(worker)
+                    await asyncio.sleep(max(clock.now() - began, LOOK_PAUSE_S))
+        except ServiceError:  # the probe or the worker's own requests report that
+            for worker in workers:
+                worker.health.show_nothing()
+        finally:
+            self._is_looking = False
+
+    async def _look(self, worker: Worker) -> None:
+        queue = await self._core.read_queue(worker.spec.lock.prefix, 1, None, PROBE_TIMEOUT_MIN_S)
+        locks = JobLocks(next(iter(queue.items), None), queue.store_id, worker.health.shards)
+        if (state := worker.versions.state) is not None:
+            observation = await observe(self._core, state, worker.versions.workers(), locks)
+            if not worker.stopping.is_set():
+                worker.health.show(observation)
 
     def _note_blocked_fences(self, problems: Sequence[HealthProblem]) -> None:
         # To the store, a function that waits at a fence looks as if it were working.

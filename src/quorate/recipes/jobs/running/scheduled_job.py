@@ -21,7 +21,6 @@ from quorate.recipes.jobs.status import RunOutcome
 from quorate.recipes.jobs.storage.schedule import Schedule
 from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState
 from quorate.store.api.errors import LockLost
-from quorate.store.health.problems import HealthReason
 
 log = logging.getLogger("quorate")
 
@@ -141,7 +140,7 @@ class ScheduledJob:
         """Call the function, and record its outcome."""
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
-        watching = self._watch_duration(hold, context, schedule)
+        watching = self._watch_duration(hold, schedule)
         await self._worker.caller.call(hold, context, watching)
         assert hold.call is not None
         raised, failure = hold.call.failure, hold.failure
@@ -212,10 +211,7 @@ class ScheduledJob:
             if stands_down:
                 worker.fallback.begin()
         finally:  # even if the store is full
-            is_problem = stands_down or not context.will_retry
-            reporter = worker.reporter
-            report = reporter.report_failure if is_problem else reporter.call_on_failure
-            await report(hold, context, failure)
+            await worker.reporter.report_failure(hold, context, failure)
 
     def _must_stand_down(self, state: JobState, *, will_retry: bool) -> bool:
         """Return whether to leave the job to another release, after a failed attempt."""
@@ -234,24 +230,16 @@ class ScheduledJob:
         if not await self._worker.update_run(hold, change):
             self._worker.reporter.record(hold, context, RunOutcome.FAILED, failure.text)
 
-    async def _watch_duration(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
+    async def _watch_duration(self, hold: LockHold, schedule: Schedule) -> None:
         """Enforce the time limit. Without one, warn about a run that delays the next run."""
         limit_s = self._definition.time_limit_s
         if limit_s is None:
             now = self._clock.now()
             await asyncio.sleep(next(schedule.times_after(now)) - now)
-            self._worker.health.duration.report(
-                HealthReason.RUN_OVERDUE,
-                f"run {context.id} is still executing and is delaying the next run",
-                "check whether it hangs, and set time_limit= or a longer interval",
-            )
         else:
             await asyncio.sleep(limit_s)
-            self._worker.health.duration.report(
-                HealthReason.RUN_OVERDUE,
-                f"run {context.id} exceeded its time limit of {limit_s:g} s, and is asked to stop",
-                "raise time_limit=, or restart this process if the function hangs",
-            )
+        self._worker.health.report_overdue()
+        if limit_s is not None:
             hold.cancel(StopReason.TIME_LIMIT)
         await self._worker.try_update_run(hold, JobState.mark_overdue)
 

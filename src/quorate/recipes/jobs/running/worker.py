@@ -9,7 +9,6 @@ import contextlib
 import logging
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 
-from quorate._util import clock as boot_clock
 from quorate._util.backoff import Backoff
 from quorate._util.net import process_name
 from quorate._util.tasks import TaskSet
@@ -17,14 +16,15 @@ from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.fleet.fallback import Fallback
 from quorate.recipes.jobs.fleet.placement import Placement
 from quorate.recipes.jobs.hooks import Hooks
-from quorate.recipes.jobs.operations.job_health import SETTLE_S, JobHealth
+from quorate.recipes.jobs.operations.job_health import JobHealth
 from quorate.recipes.jobs.operations.lock_notes import annotate
 from quorate.recipes.jobs.running.caller import Caller
 from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.reporter import Reporter
 from quorate.recipes.jobs.running.supervisor import JobSupervisor
-from quorate.recipes.jobs.shards.shard_locks import lock_of_other_layout
+from quorate.recipes.jobs.shards.shard_locks import key_of_other_layout
 from quorate.recipes.jobs.spec import JobSpec
+from quorate.recipes.jobs.status import JobKind
 from quorate.recipes.jobs.storage.state import Attempt, DueRun, JobState
 from quorate.recipes.jobs.storage.wall_clock import WallClock
 from quorate.recipes.locks.fencing.waits import subject_of
@@ -53,7 +53,7 @@ class Worker:
         stopping: Set when the shutdown begins.
         reporter: Reports how a call has ended.
         caller: Calls the function.
-        on_queued: Called when this worker queues for the job's lock.
+        on_queued: Called when this worker queues for the job's lock, or the queue of a shard changes.
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks, placement: Placement) -> None:
@@ -63,9 +63,7 @@ class Worker:
         self.placement = placement
         self.versions = placement.versions
         self.repository = self.versions.repository
-        self.health = JobHealth(
-            core.health, spec.name, spec.definition, spec.lock.ttl_s, core.namespace
-        )
+        self.health = JobHealth(core.health, spec.name, spec.definition, core.namespace)
         self.fallback = Fallback(spec.name, self.versions)
         self.health.has_lost_work = self.is_standing_down
         self.stopping = asyncio.Event()
@@ -75,7 +73,7 @@ class Worker:
             spec, hooks, self.versions, self.health, self.reporter, self.stopping, self._note_loss
         )
         self._holds: list[LockHold] = []  # only a sharded job has several
-        self._queued_at: float | None = None
+        self._is_queued = False
         self._tasks = TaskSet()
 
     def start(self, run_once: Callable[[], Awaitable[None]], supervisor: JobSupervisor) -> None:
@@ -85,7 +83,7 @@ class Worker:
             try:
                 while not self.stopping.is_set():
                     await run_once()
-                    self.health.work.recover()
+                    self.health.work.withdraw()
             except ServiceError:
                 if not self.stopping.is_set():
                     raise
@@ -95,7 +93,7 @@ class Worker:
     @property
     def is_quiet(self) -> bool:
         """Whether no problem can arise until the job changes or this worker queues for its lock."""
-        return self._queued_at is None and not self.health.has_suspicion
+        return not (self._is_queued or self.health.has_suspicion)
 
     def is_standing_down(self) -> bool:
         """Return whether another release runs the job, because this one has failed everywhere."""
@@ -108,10 +106,18 @@ class Worker:
             versions = self.versions
             self.health.check_state(versions.error)
             self.health.check_name(versions.modules, versions.has_mixed_code, versions.taken_name)
-            self.health.check(versions.stored_state, self._queued_at)
+            may_be_waiting = self._is_queued or self._may_wait_for_lost_holder()
+            self.health.check(versions.stored_state, may_be_waiting=may_be_waiting)
+
+    def _may_wait_for_lost_holder(self) -> bool:
+        # A standby does not queue behind a holder, which may not have survived a failover.
+        if self.spec.definition.kind is not JobKind.SINGLETON:
+            return False
+        is_holder = any(hold.contender.held for hold in self._holds)
+        return not is_holder and self.spec.lock.core.target.failover() is not None
 
     def note_blocked_fences(self, causes: Mapping[str, str]) -> None:
-        """Tell the doctor which calls wait at a fence, given these health problems by subject."""
+        """Tell operators which calls wait at a fence, given these health problems by subject."""
         for hold in self._holds:
             if (obstacle := causes.get(subject_of(hold.contender.spec.name), "")) != hold.obstacle:
                 hold.obstacle = obstacle
@@ -179,12 +185,12 @@ class Worker:
         saves the renewals of a lease, which for a singleton would go on for weeks.
         """
         contender = Contender(self.spec.lock)
-        self._queued_at = boot_clock.now()
+        self._is_queued = True
         self.on_queued()
         try:
             await self._acquire(contender)
         finally:
-            self._queued_at = None
+            self._is_queued = False
         if not contender.token:
             yield None
             return
@@ -210,16 +216,8 @@ class Worker:
     async def wait_for_other_layouts(self) -> None:
         """Wait until no process holds a lock of this job for another number of shards."""
         spec, backoff = self.spec, Backoff(*LAYOUT_POLL_S)
-        normal_until = boot_clock.now() + spec.lock.ttl_s + SETTLE_S
-        try:
-            while name := await lock_of_other_layout(
-                spec.lock.core, spec.name, spec.definition.shards
-            ):
-                if boot_clock.now() > normal_until:
-                    self.health.report_other_layout(name)
-                await backoff.wait()
-        finally:
-            self.health.layout.recover()
+        while await key_of_other_layout(spec.lock.core, spec.name, spec.definition.shards):
+            await backoff.wait()
 
     async def _acquire(self, contender: Contender) -> None:
         """Acquire the lock, unless another worker says first that it holds the lock."""

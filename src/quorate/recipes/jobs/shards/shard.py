@@ -19,8 +19,8 @@ from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.shards.shard_locks import (
     ShardNote,
     ShardQueues,
+    key_of_other_layout,
     lock_name,
-    lock_of_other_layout,
 )
 from quorate.recipes.jobs.status import STABLE_S, RunOutcome
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, JobState, Layout, storable
@@ -196,7 +196,7 @@ class Shard:
         # An item of shard 3 of 16 may belong to shard 19 of 32, so it could have two owners
         # with two locks. Each worker reads the other layouts AFTER it has got its own lock. Of
         # two workers with different layouts, at least one therefore sees the key of the other.
-        other = await lock_of_other_layout(self._lock.core, self._worker.spec.name, self._shards)
+        other = await key_of_other_layout(self._lock.core, self._worker.spec.name, self._shards)
         self.has_met_other_layout = other is not None
         return other is None
 

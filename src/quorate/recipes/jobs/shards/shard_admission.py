@@ -10,7 +10,6 @@ from collections.abc import Callable
 
 from quorate._util.tasks import first_of
 from quorate.recipes.jobs.context import StopReason
-from quorate.recipes.jobs.operations.job_health import SETTLE_S
 from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.locks.lock_queue import Contender
 from quorate.recipes.locks.lock_spec import TTL_MAX_S, LockSpec
@@ -73,16 +72,7 @@ class Admission:
 
     async def _hold(self, contender: Contender) -> None:
         """Acquire the lock, and grant the admission until the lock is lost."""
-        health = self._worker.health
-        normal_s = self._lock.ttl_s + SETTLE_S
-        report = asyncio.get_running_loop().call_later(
-            normal_s, health.report_other_layout, self._lock.name
-        )
-        try:
-            await contender.acquire()
-        finally:
-            report.cancel()
-            health.layout.recover()
+        await contender.acquire()
         token = contender.token
         head = await self._lock.core.read_queue(self._lock.prefix, 1, None, None)
         if head.items:

@@ -82,12 +82,6 @@ async def key_of_other_layout(core: ClientCore, job: str, shards: int) -> Item |
     return next((page.items[0] for page in pages if page.items), None)
 
 
-async def lock_of_other_layout(core: ClientCore, job: str, shards: int) -> str | None:
-    """Return the name of the lock that `key_of_other_layout` finds."""
-    key = await key_of_other_layout(core, job, shards)
-    return None if key is None else name_in(key.key)
-
-
 class ShardQueues:
     """A copy of the queues of one layout's locks.
 

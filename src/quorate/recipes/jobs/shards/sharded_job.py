@@ -62,6 +62,7 @@ class ShardedJob:
         self._wanting_since = math.inf
         self._setbacks = defaultdict[int, Setbacks](Setbacks)
         worker.health.has_lost_work = self._has_lost_work
+        worker.health.shards = self._queues
 
     async def run_once(self) -> None:
         """Work until the worker stops, and then wait for the shards."""
@@ -118,6 +119,7 @@ class ShardedJob:
     async def _keep_reading(self, watch: WatchBuffer) -> None:
         while True:
             self._stand_ins.note_progress(self._queues.apply(await watch.next()), clock.now())
+            self._worker.on_queued()
 
     async def _keep_steering(self) -> None:
         worker = self._worker
