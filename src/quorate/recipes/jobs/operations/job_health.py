@@ -93,6 +93,12 @@ class JobHealth:
 
     # What happens in this worker.
 
+    def note_start(self) -> None:
+        """End the problems that have kept the function from starting, because it is about to."""
+        self.work.withdraw()
+        if self._waiting.reason and not self._has_unowned_shard():
+            self._end_waiting()
+
     def report_failure(self, failure: Failure, shard: int | None = None) -> None:
         """Record that a singleton, a shard or an attempt of a run has failed."""
         reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED

@@ -13,7 +13,7 @@ from quorate.recipes.jobs.operations.diagnosis import Facts, HeldLock, Work, dia
 from quorate.recipes.jobs.operations.lock_notes import obstacle_in
 from quorate.recipes.jobs.shards.shard_locks import ShardQueues, key_of_other_layout, lock_name
 from quorate.recipes.jobs.status import STABLE_S, JobKind, JobStatus, ShardStatus
-from quorate.recipes.jobs.storage.state import WORKER_LOST, JobState, as_datetime
+from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState, as_datetime
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import name_in
 from quorate.recipes.locks.holder_tokens import granting_id, token_of
@@ -80,9 +80,7 @@ class _Observer:
 
     def of_one_lock(self, locks: JobLocks) -> Observation:
         state, first = self._state, self._if_alive(locks.first)
-        run = None
-        if first is not None:  # the attempt of a worker that has lost the lock does not count
-            run = state.run_of(token_of(first, granting_id(self._core, first, locks.store_id)))
+        run = None if first is None else self._run_of(first, locks.store_id)
         attempt = run.attempt if run else None
         current = run or next((run for run in state.runs if run.started is not None), None)
         retry_error = current.error if current else ""
@@ -113,6 +111,17 @@ class _Observer:
             retrying=work.is_retrying,
             error=retry_error or state.last_error,
         )
+
+    def _run_of(self, key: Item, store_id: int) -> DueRun | None:
+        """Return the run of the lock's holder. The attempt of a former holder does not count."""
+        run = self._state.run_of(token_of(key, granting_id(self._core, key, store_id)))
+        if run is None and key.lease < store_id:
+            # The holder has outlasted a failover, after which its token cannot be derived from the
+            # store's id. A singleton would otherwise seem to be locked out by its own worker.
+            holder = str(holder_in(key.value))
+            runs = (it for it in self._state.runs if it.attempt and it.attempt.worker == holder)
+            return next(runs, None)
+        return run
 
     def _as_singleton(self, work: Work, *, has_next_time: bool) -> Work:
         state = self._state

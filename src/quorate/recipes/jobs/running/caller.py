@@ -75,7 +75,7 @@ class Caller:
 
         Raises LockLost if the function hangs, and an operator has asked to go on without it.
         """
-        self._health.work.withdraw()
+        self._health.note_start()
         losing = asyncio.create_task(self._stop_if_lost(hold))
         tasks = [losing, *map(asyncio.create_task, monitors)]
         call = self._start(hold, run)

@@ -53,7 +53,7 @@ class Worker:
         stopping: Set when the shutdown begins.
         reporter: Reports how a call has ended.
         caller: Calls the function.
-        on_queued: Called when this worker queues for the job's lock, or the queue of a shard changes.
+        on_queued: Called when this worker queues for the job's lock, or a shard's queue changes.
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks, placement: Placement) -> None:

@@ -27,7 +27,7 @@ from quorate.store.transports.postgres.table import (
     TablesLocked,
     Tail,
 )
-from quorate.store.transports.target import StoreAccess
+from quorate.store.transports.target import Failover, StoreAccess
 
 log = logging.getLogger("quorate")
 
@@ -111,6 +111,15 @@ class LogReader:
         """False while an epoch change is due, which will extend all leases."""
         return self.head is not None and not epochs.is_change_due(self.head, self._lost_epoch)
 
+    def failover(self) -> Failover | None:
+        """Return the failover that still affects locks, if any. Any thread may call this."""
+        head, copy = self.head, self.copy
+        if head is None or copy is None:
+            return None
+        # The head is as old as the latest request, and a contender sends none in a grace period.
+        elapsed_ms = self.clock.database_ms(int(1000 * clock.now())) - head.clock_ms
+        return epochs.failover(head, copy.machine, max(elapsed_ms, 0))
+
     async def exchange(
         self, table: LogTable, append: Append | None = None, listen: frozenset[str] | None = None
     ) -> Tail:
@@ -119,8 +128,8 @@ class LogReader:
         after = None if self.copy is None else self.copy.machine.slot
         tail = await table.exchange(after, append, listen, flush=not self._is_passive)
         if tail.head is not None:
-            self.head = tail.head
             self.clock.observe(tail.head, sent_at)
+            self.head = tail.head  # last, because `failover` reads the clock once there is a head
         return tail
 
     async def catch_up(self, table: LogTable, tail: Tail) -> None:

@@ -15,13 +15,11 @@ from typing import Any
 from quorate._util import clock
 from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex, new_thread_loop, start_native_thread
-from quorate.store.transports.postgres import epochs
 from quorate.store.transports.postgres.follower import LogFollower
 from quorate.store.transports.postgres.link import FollowerHost
 from quorate.store.transports.postgres.sql_table import open_table_to_follow
 from quorate.store.transports.postgres.store_copy import StoreCopy
 from quorate.store.transports.postgres.url import PostgresUrl
-from quorate.store.transports.target import Failover
 
 STOP_S = 2.0
 """How long a follower without clients may take to append their last writes, or a snapshot."""
@@ -118,21 +116,6 @@ def database_clock(url: PostgresUrl) -> float | None:
     if not thread or thread.follower.reader.head is None:
         return None
     return thread.follower.reader.clock.database_ms(int(1000 * clock.now())) / 1000
-
-
-def failover(url: PostgresUrl) -> Failover | None:
-    """Return what this process's follower knows of a failover that still affects locks."""
-    registry = _registries.get()
-    thread = registry and registry.threads.get(url)
-    if not thread:
-        return None
-    reader = thread.follower.reader
-    head, copy = reader.head, reader.copy
-    if head is None or copy is None:
-        return None
-    # The head is as old as the latest request, and a contender sends none during the grace period.
-    elapsed_ms = reader.clock.database_ms(int(1000 * clock.now())) - head.clock_ms
-    return epochs.failover(head, copy.machine, max(elapsed_ms, 0))
 
 
 def _inherited_copy(url: PostgresUrl) -> StoreCopy | None:

@@ -1,7 +1,7 @@
 """A PostgreSQL database as a store."""
 
 import asyncio
-import functools
+import weakref
 
 import msgspec
 
@@ -13,6 +13,8 @@ from quorate.store.transports.postgres import require_extra
 from quorate.store.transports.postgres.url import PostgresUrl
 from quorate.store.transports.target import Failover, StoreAccess, StoreTarget
 lazy from quorate.store.transports.postgres.follower import LinkTerms
+lazy from quorate.store.transports.postgres.link import FollowerHost
+lazy from quorate.store.transports.postgres.log_reader import LogReader
 
 
 class _UrlFile(msgspec.Struct, frozen=True):
@@ -52,6 +54,7 @@ class PostgresDatabase(StoreTarget):
         self.name = str(self.url)
         self.endpoints = self.url.endpoints
         self._file = file
+        self._reader: weakref.ref[LogReader] | None = None
 
     @property
     def address(self) -> str:
@@ -70,7 +73,11 @@ class PostgresDatabase(StoreTarget):
         from quorate.store.transports.postgres import sharing
         from quorate.store.transports.postgres.link import DatabaseConnector
 
-        acquire = functools.partial(sharing.acquire, self.url)
+        def acquire(user: object) -> FollowerHost:
+            host = sharing.acquire(self.url, user)
+            self._reader = weakref.ref(host.follower.reader)  # which has a copy of the whole store
+            return host
+
         return Dispatcher(DatabaseConnector(acquire, self._note_terms))
 
     def _note_terms(self, terms: LinkTerms) -> None:
@@ -84,9 +91,8 @@ class PostgresDatabase(StoreTarget):
         return [] if reading is None else [reading]
 
     def failover(self) -> Failover | None:
-        from quorate.store.transports.postgres import sharing
-
-        return sharing.failover(self.url)
+        reader = self._reader and self._reader()
+        return reader.failover() if reader else None
 
     def with_access(self, given: Where, access: StoreAccess) -> PostgresUrl:
         return msgspec.structs.replace(self.url, access=access)
