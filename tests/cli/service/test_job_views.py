@@ -9,6 +9,7 @@ import json
 import re
 import shutil
 import sys
+import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterator
@@ -22,6 +23,7 @@ from quorate import Client
 from quorate._util.net import process_name
 from quorate.admin.dashboard import health as header
 from quorate.admin.dashboard.server import DashboardServer
+from quorate.cli import BAD_ARGUMENTS
 from quorate.recipes.jobs.operations import diagnosis, observation
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.target import StoreAccess
@@ -31,6 +33,7 @@ from support.servers.process import Process, ProcessFault
 from support.waiting import HANG_S, StillFalse, wait_until
 
 STABLE_S = 2.0
+TTL_S = 5
 JOBS = "indexer", "mailer", "report"
 MARKS = "indexer-0", "indexer-1", "mailer", "report"
 WORKER = f"""
@@ -47,17 +50,17 @@ def work(mark):
     client.put("progress", mark)
     pathlib.Path(mark).touch()
 
-@client.singleton("mailer", ttl=5)
+@client.singleton("mailer", ttl={TTL_S})
 def mailer(run):
     while run.sleep(0.5):
         work("mailer")
 
-@client.sharded("indexer", shards=2, ttl=5)
+@client.sharded("indexer", shards=2, ttl={TTL_S})
 def indexer(run):
     while run.sleep(0.5):
         work(f"indexer-{{run.shard}}")
 
-client.every(1, name="report", attempts=1, ttl=5)(lambda: work("report"))
+client.every(1, name="report", attempts=1, ttl={TTL_S})(lambda: work("report"))
 client.run()
 """
 
@@ -185,7 +188,7 @@ def crash(site: Site) -> Iterator[None]:
     """The database is back only after the worker has lost its locks."""
     ending = outage(site)
     next(ending)
-    wait_until(lambda: site.worker.output.count("lost its lock") >= 3)
+    time.sleep(TTL_S + 1)
     next(ending, None)
     yield
 
@@ -248,13 +251,12 @@ def broken(site: Site) -> Iterator[None]:
 
 
 def foreign_holder(site: Site) -> Iterator[None]:
-    """The test takes the locks during a pause, which is over by the time that it looks."""
+    """The test takes the locks while the worker is being replaced."""
+    site.worker.stop()
     with site.client() as client, contextlib.ExitStack() as locks:
         for job in JOBS:
-            client.jobs.pause(job)
-        for job in JOBS:
             locks.enter_context(client.lock(job, ttl=HANG_S))
-            client.jobs.resume(job)
+        site.start_worker()
         yield
 
 
@@ -290,9 +292,10 @@ class Situation(NamedTuple):
     Attributes:
         happen: Brings it about, and ends it.
         state: That of all jobs and shards; empty if the store cannot be asked.
-        words: A pattern that each view must have for each job, or for all jobs together.
+        words: A pattern that each view must have for each job, or once if there is no state.
         doctor_code: The doctor's exit code.
         health: The pattern for health, if the worker cannot report. Its log is then silent.
+        is_store_wide: Whether the log has the problem only once, and not for each job.
         grace_s: The grace period of a store in PostgreSQL.
     """
 
@@ -301,6 +304,7 @@ class Situation(NamedTuple):
     words: str
     doctor_code: int = 1
     health: str = ""
+    is_store_wide: bool = False
     grace_s: float = 4
 
 
@@ -313,21 +317,23 @@ ON_BOTH = {
     "broken": Situation(broken, "failed", "failed with OSError: the volume is gone"),
     "foreign holder": Situation(foreign_holder, "locked out", HOLDER),
     "paused": Situation(paused, "paused", "paused by an operator", 0),
-    "full": Situation(full, "failed", "failed with StoreFull"),
+    "full": Situation(full, "failed", "failed with StoreFull", is_store_wide=True),
 }
 TABLE = {
     "folder": ON_BOTH
     | {  # a folder has no grace period, because it loses no lock that it has granted
-        "outage": Situation(outage, "", "volume/store"),
+        "outage": Situation(outage, "", "volume/store", BAD_ARGUMENTS, is_store_wide=True),
         "restored": Situation(restored, "no worker", NO_WORKER, health="process_died"),
     },
     "postgres": ON_BOTH
     | {
-        "outage": Situation(outage, "", "Connection refused"),
+        "outage": Situation(outage, "", "Connection refused", is_store_wide=True),
         "restored": Situation(restored, "no worker", "no worker since", health="process_died"),
-        "grace after a crash": Situation(crash, "grace period", GRACE, 0, grace_s=45),
+        "grace after a crash": Situation(
+            crash, "grace period", GRACE, 0, is_store_wide=True, grace_s=45
+        ),
         "grace after a restore": Situation(
-            restored_with_worker, "grace period", GRACE, 0, grace_s=10 * HANG_S
+            restored_with_worker, "grace period", GRACE, 0, is_store_wide=True, grace_s=10 * HANG_S
         ),
     },
 }
@@ -370,26 +376,24 @@ def await_view(view: Callable[[], Any], is_right: Callable[[Any], object]) -> No
 def test_all_views_say_what_is_so_during_a_situation_and_after_it(
     site: Site, situation: Situation
 ) -> None:
-    def names_the_cause(said: dict[str, str]) -> bool:
-        # An outage is not about any one job, and the log has the grace period only once.
-        is_shared = situation.state in ("", "grace period")
+    def names_the_cause(said: dict[str, str], *, once: bool = not situation.state) -> bool:
         found = [re.search(situation.words, said.get(job, "")) for job in (*JOBS, "")]
-        return any(found) if is_shared else all(found[:-1])
+        return any(found) if once else all(found[:-1])
 
     site.create_store(situation.grace_s)
     site.start_worker()
     wait_until(lambda: site.work_done() == set(MARKS))
     site.open_dashboard()
-    earlier = len(site.worker.output)
 
     happening = situation.happen(site)
     next(happening)
     await_view(site.states, lambda states: states == {situation.state} - {""})
+    earlier = len(site.worker.output)
     if situation.health:
         await_view(site.health, lambda said: situation.health in said.get("", ""))
     else:
         await_view(site.health, names_the_cause)
-        await_view(site.log, names_the_cause)
+        await_view(site.log, lambda said: names_the_cause(said, once=situation.is_store_wide))
     site.forget_work()
     await_view(site.jobs, names_the_cause)
     code = situation.doctor_code
@@ -409,5 +413,5 @@ def test_all_views_say_what_is_so_during_a_situation_and_after_it(
     for view in site.health, site.jobs, site.doctor:
         await_view(view, lambda said: not said)
     await_view(site.dashboard, lambda said: not said and site.tone == "good")
-    if situation.state and not situation.health and "grace" not in situation.state:
+    if not situation.health and situation.happen is not restored_with_worker:  # the same worker
         await_view(site.log, lambda said: "recovered" in "".join(said.values()))
