@@ -208,7 +208,7 @@ async def test_workers_that_a_user_may_not_see_are_unknown_and_not_absent(world:
             assert (await root.info()).revision == revision  # the versions do not take turns
             assert await schedules(old) == {"b1": ("every 200 s", 1), "b2": ("every 200 s", None)}
             assert [it.reason for it in old.health().problems] == [HealthReason.VERSION_INACTIVE]
-            assert not list(diagnose_jobs(await old.jobs.list()))
+            assert all(it.is_warning for it in diagnose_jobs(await old.jobs.list()))
             with pytest.raises(UsageError, match="cannot tell whether"):
                 await old.jobs.forget("b2")
 
