@@ -123,6 +123,7 @@ def after_lost_replies(meanwhile, *, ahead_s=0):
     return run.result
 
 
+@pytest.mark.slow
 def test_a_write_that_has_run_before_its_token_ended_has_an_unknown_outcome() -> None:
     async def revoke(cluster, root, token):
         await root.users.revoke_token(token.id)

@@ -7,6 +7,7 @@ same time on one service, so that their waits overlap, and they share one failur
 To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest -k etcd-pause`.
 """
 
+import asyncio
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,9 @@ import pytest
 from campaigns.ledger import TTL_S, keep_pausing_holders
 from support.servers.process import ProcessFault
 from support.system.conformance.backends import DIFFERENCES
+from support.system.conformance.scenarios import large_ranges
 from support.system.conformance.services import running
+from support.system.conformance.stage import perform
 from support.system.conformance.suite import run_suite
 
 SHORT_FORM = {
@@ -45,6 +48,13 @@ def test_the_recipes_keep_their_promises(
 ) -> None:
     with running(name, tmp_path / "service") as backend:
         run_suite(backend, fault, tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["folder", "paxos", "pbft", "postgres", "etcd"])
+def test_an_atomic_function_checks_a_large_range_or_is_rejected(name: str, tmp_path: Path) -> None:
+    with running(name, tmp_path / "service") as backend:
+        asyncio.run(perform([large_ranges.a_range_is_checked_or_rejected], backend, None, tmp_path))
 
 
 @pytest.mark.nightly
