@@ -244,8 +244,18 @@ async def test_no_other_effect_of_the_function_itself_causes_a_retry(site):
             await client.get("k1")
             await client.count(prefix="k")
 
-    async def concurrently(client):  # the count takes two requests, so the put overtakes it
-        await asyncio.gather(client.count(prefix="k"), client.put("k1", ""))
+    async def concurrently(client):
+        async def delayed(send):
+            page = await send()
+            await asyncio.sleep(2)
+            return page
+
+        async def put_soon():  # after the count is read, but before its response has arrived
+            await asyncio.sleep(1)
+            await client.put("k1", "")
+
+        site.intercept_once(ClientCore, "page", delayed)
+        await asyncio.gather(client.count(prefix="k"), put_soon())
 
     async def emptied(client):
         await fill(client, ["k1", "k2"])
