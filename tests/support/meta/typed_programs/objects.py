@@ -62,7 +62,10 @@ def blocking(client: quorate.Client) -> None:
         assert_type(tickets.read(Tickets.exceeds, 5), bool)
         assert_type(tickets.read_local(lambda state: state.sold), int)
         assert_type(tickets.wait_until(lambda state: state.sold, wait=1), int)
-        assert_type(tickets.call_idempotent("order-1", Tickets.sell, count=2), int)
+        try:
+            assert_type(tickets.call_idempotent("order-1", Tickets.sell, count=2), int)
+        except quorate.KeyReused as error:
+            assert_type(error, quorate.KeyReused)
         with tickets.changes() as changes:
             assert_type(changes, quorate.ObjectChanges[Tickets])
             assert_type(changes.poll(1), quorate.ObjectChange[Tickets] | None)
