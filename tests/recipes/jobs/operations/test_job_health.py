@@ -12,12 +12,15 @@ import pytest
 from quorate import HealthReason, JobKind, StoreFull, Unavailable
 from quorate.errors import BadMessage
 from quorate.recipes.jobs.operations import job_health
+from quorate.recipes.jobs.operations.diagnosis import Facts, Work
 from quorate.recipes.jobs.operations.job_health import SETTLE_S, JobHealth
+from quorate.recipes.jobs.operations.observation import Observation
 from quorate.recipes.jobs.running.failure import Failure
-from quorate.recipes.jobs.status import job_argument
+from quorate.recipes.jobs.status import STABLE_S, job_argument
 from quorate.recipes.jobs.storage.state import Definition, JobState
 from quorate.store.health import registry
 from quorate.store.health.registry import STALL_S, HealthRegistry
+from support.client.helpers import logged_problems
 from support.recipes.jobs.workers import Workers
 from support.simulator import World, simulate
 
@@ -105,6 +108,23 @@ def test_a_name_clash_replaces_the_inactive_version_that_it_causes(now: mock.Moc
         health.check_name(modules, has_mixed_code=False)
         health.check(state_of(SINGLETON), may_be_waiting=False)
     assert reasons(health) == {HealthReason.JOB_NAME_CLASH}
+
+
+def test_a_shard_that_looks_stable_right_after_an_outage_has_not_recovered(now: mock.Mock) -> None:
+    """The shard has failed and lost its lock in the outage, but the store still has its old key."""
+    health = health_of(sharded := Definition.sharded(1))
+    facts = Facts("job", "shop", (Work(0, running_s=3600),), workers=1)
+    running = Observation(facts, mock.Mock(state="running", shards=()))
+    with logged_problems("health_recovery") as recovered:
+        health.report_failure(Failure(OSError()), 0)
+        health.forget_shard(0)
+        now.return_value = 100
+        health.check(state_of(sharded), may_be_waiting=False)
+        health.show_nothing()
+        for after_s, count in (1, 0), (STABLE_S, 1):
+            now.return_value += after_s
+            health.show(running)
+            assert len(recovered) == count
 
 
 def test_an_unusable_state_is_reported_until_it_is_replaced() -> None:
