@@ -13,6 +13,7 @@ import msgspec
 
 from quorate.kernel import Actor, Context, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.commit import Decided, Outcome, informed, nonblocking
 from quorate.protocols import Protocol
 from quorate.protocols.commit import gray_lamport_commit
@@ -55,6 +56,7 @@ def world(
 
     `spontaneous`: all prepare without a request; `colocated`: tm shares a node with rm1.
     """
+    require_at_least(1, participants=participants)
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     every = frozenset(names)
     asked = frozenset() if spontaneous else frozenset(names[1:])

@@ -11,6 +11,7 @@ covers all instances; a participant that cannot tell whether it joined before a 
 
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.commit import Began, Outcome
 from quorate.protocols import Protocol
 from quorate.protocols.commit import gray_lamport_commit, paxos_commit
@@ -162,6 +163,7 @@ def world(
     reg, a1 and l1 share a node, so do a2 and l2, and so on; `colocated`: with rm1, rm2…; `apart`:
     each role has its own node. `rounds`: the maximum; 0: unlimited.
     """
+    require_at_least(1, participants=participants, leaders=leaders)
     rms = tuple(f"rm{i}" for i in range(1, participants + 1))
     leads = tuple(f"l{i}" for i in range(1, leaders + 1))
     tx = Transaction((), Majority(tuple(f"a{i}" for i in range(1, 2 * faults + 2))), leads, "reg")

@@ -12,6 +12,7 @@ outcome in a crash inquires again, so that the coordinator never forgets it.
 
 from quorate.kernel import Actor, Context, Message, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties import commit
 from quorate.properties.commit import Began, Decided, Outcome
 from quorate.protocols import Protocol
@@ -192,6 +193,7 @@ def world(
     `inquires`: a prepared participant repeats its inquiry, since messages may be lost.
     `spontaneous`: all prepare without a request; `colocated`: tm shares a node with rm1.
     """
+    require_at_least(1, participants=participants)
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     asked = frozenset() if spontaneous else frozenset(names[1:])
     alike = names if spontaneous and not colocated else names[1:]

@@ -256,6 +256,7 @@ def world(
     node. `faster`: acceptors send their votes to the participants. `rounds`: the maximum; 0:
     unlimited. `spontaneous`: all participants prepare without a request, not only rm1.
     """
+    require_at_least(1, participants=participants, leaders=leaders)
     require_at_least(1, leaders=leaders)
     rms = tuple(f"rm{i}" for i in range(1, participants + 1))
     acceptors = tuple(f"a{i}" for i in range(1, 2 * faults + 2))

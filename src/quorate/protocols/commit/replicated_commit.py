@@ -12,6 +12,7 @@ decision to a leader.
 
 from quorate.kernel import Actor, Context, Majority, NodeId, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.commit import Outcome
 from quorate.protocols import Protocol
 from quorate.protocols.commit import gray_lamport_commit, paxos_commit
@@ -95,6 +96,7 @@ def world(
     each role has its own node. `rounds`: the maximum; 0: unlimited. `spontaneous`: all participants
     prepare without a request.
     """
+    require_at_least(1, participants=participants, leaders=leaders)
     rms = tuple(f"rm{i}" for i in range(1, participants + 1))
     leads = tuple(f"l{i}" for i in range(1, leaders + 1))
     tx = Transaction(rms, Majority(tuple(f"a{i}" for i in range(1, 2 * faults + 2))), leads, "tm")

@@ -20,6 +20,7 @@ import enum
 
 from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties import commit
 from quorate.properties.commit import Began, Decided, Outcome
 from quorate.protocols import Protocol
@@ -388,6 +389,7 @@ def world(
     `spontaneous`, all participants prepare without a request. With `colocated`, tm shares a node
     with rm1.
     """
+    require_at_least(1, participants=participants)
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     first = names if spontaneous else names[:1]
     works = (

@@ -18,6 +18,7 @@ from msgspec.structs import replace
 
 from quorate.kernel import Actor, Context, Lazy, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties import commit
 from quorate.properties.commit import Began, Decided, Outcome, Prepared
 from quorate.protocols import Protocol
@@ -153,6 +154,7 @@ PROPERTIES = commit.CONDITIONS
 
 def world(participants: int = 3, crashes: int = 0) -> World:
     """Coordinator tm, and participants rm1…, all of which can commit."""
+    require_at_least(1, participants=participants)
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     return World(
         processes=(Coordinator("tm", frozenset(names)), *(Participant(rm, "tm") for rm in names)),

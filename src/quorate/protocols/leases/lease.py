@@ -25,6 +25,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.lease import FENCED_LEASE, Acquired, Ledger, Used, Wanted, Written, lease_ms
 from quorate.protocols import Protocol
 
@@ -224,6 +225,7 @@ def world(
     of each client, and 0 means no limit. With `looks`, a client checks its clock again immediately
     before it writes.
     """
+    require_at_least(1, clients=clients, acceptors=acceptors)
     quorum = Majority(tuple(f"a{i}" for i in range(1, acceptors + 1)))
     settings = (quorum, "r", lease_ms(term_ms, drift_ppm), renewals, tries, looks)
     rivals = (Client(f"c{i}", *settings) for i in range(1, clients + 1))

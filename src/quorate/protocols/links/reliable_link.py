@@ -214,6 +214,7 @@ PROPERTIES = (no_creation, no_duplication, fifo_order, delivery, link_use)
 def world(senders: int = 2, items: int = 10, window: int = 4) -> World:
     """Senders s1…, each with `items` for receiver r. `window`: the maximum number of items in
     transit."""
+    require_at_least(1, senders=senders)
     names = [f"s{i}" for i in range(1, senders + 1)]
     ends = [
         Sender(name, "r", tuple(f"{name}.{n}" for n in range(1, items + 1)), window, compares=False)

@@ -30,6 +30,7 @@ from quorate.kernel import (
     always,
 )
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.consensus import (
     Decided,
     Proposed,
@@ -240,6 +241,7 @@ def world(
     `rounds` is the highest round, and 0 means no limit. With `thrifty`, each proposer asks only one
     majority of the acceptors. The timeout of a round is between `retry_ms` and twice that.
     """
+    require_at_least(1, proposers=proposers, acceptors=acceptors)
     acceptor_names = tuple(f"a{i}" for i in range(1, acceptors + 1))
     learner_names = tuple(f"l{i}" for i in range(1, learners + 1))
     proposer_roles = []

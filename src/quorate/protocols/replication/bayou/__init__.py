@@ -115,6 +115,7 @@ def rooms(
 ) -> World:
     """Sessions book a meeting room at nine, or at the next free hour; without `merge`, at nine or
     not at all."""
+    require_at_least(1, sessions=sessions)
     tasks = []
     for me in (f"c{i}" for i in range(1, sessions + 1)):
         slots = [f"{hour}:00" for hour in range(9, 9 + hours)]
@@ -128,6 +129,7 @@ def rooms(
 
 def equal(sessions: int = 2, replicas: int = 3, keep: int = 1, batch: int = 2) -> World:
     """All sessions write the same value, again and again."""
+    require_at_least(1, sessions=sessions)
     write = Task("x", (Change("x", "+1"),))
     tasks = [(write, write, Task("x")) * 2] * sessions
     return store(tasks, replicas, keep=keep, batch=batch, drains=True)
