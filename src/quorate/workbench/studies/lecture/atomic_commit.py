@@ -352,6 +352,7 @@ CLAIMS = (
                 BOTH_WAIT,
                 crash("tm", "Vote", 2, before=True),
                 settings=TWO_PARTICIPANTS,
+                shown=True,
             ),
             scripted(
                 "it fails at that point, and recovers",
