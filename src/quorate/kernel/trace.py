@@ -14,6 +14,7 @@ from quorate.kernel.effects import Effect, Send
 from quorate.kernel.events import TraceEvent
 from quorate.kernel.jsonl import lines
 from quorate.kernel.values import Message, NodeId, encode_hook
+from quorate.kernel.world import Network
 
 FORMAT = 1
 _BINARY = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")
@@ -25,7 +26,8 @@ class Header(msgspec.Struct, frozen=True, kw_only=True):
 
     If the run can repeat forever, `loop` is the index of the record at which the repetition starts.
     `lies` lists the (receiver, message) pairs that each Byzantine node may send, and replaces the
-    world's own list of such pairs. These messages are stored as plain data.
+    world's own list of such pairs. These messages are stored as plain data. `network`, `crashes`
+    and `synchronous` replace the world's fields of these names, unless they are None.
     """
 
     format: int = FORMAT
@@ -35,6 +37,9 @@ class Header(msgspec.Struct, frozen=True, kw_only=True):
     settings: dict[str, Any] = {}
     adversaries: tuple[tuple[NodeId, str], ...] = ()
     lies: dict[NodeId, tuple[tuple[NodeId, Any], ...]] = {}
+    network: Network | None = None
+    crashes: int | None = None
+    synchronous: bool | None = None
     executor: str
     seed: int | None = None
     violated: str | None = None

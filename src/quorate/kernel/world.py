@@ -81,7 +81,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
             mentions these limits.
         synchronous: Whether the properties assume synchrony: no message is lost or takes more than
             100 ms, forced writes included. Simulation campaigns then inject only faults that
-            respect this assumption.
+            respect this assumption. The checker respects it only on the network `ROUNDS`.
         returning: Whether crashed nodes restart in a synchronous world. Otherwise they stay down.
         symmetry: Groups of interchangeable blocks. A block holds nodes or values that belong
             together: `((("a1",), ("a2",)), (("p1", "v1"), ("p2", "v2")))`.

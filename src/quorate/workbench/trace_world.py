@@ -22,6 +22,7 @@ from quorate.workbench.traces.reader import read_header, read_trace
 def world_of(header: Header) -> World:
     """Return the world of a trace, including its traitors."""
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
+    world = msgspec.structs.replace(world, **overrides_of(header))
     if header.lies:
         kinds: Any = reduce(or_, messages_of(world.processes))
         lies = {
@@ -33,6 +34,12 @@ def world_of(header: Header) -> World:
         }
         world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
     return with_traitors(with_adversaries(world, header.adversaries))
+
+
+def overrides_of(header: Header) -> dict[str, Any]:
+    """Return the fields of the world that a trace has replaced, such as by `--crashes`."""
+    fields = {name: getattr(header, name) for name in ("network", "crashes", "synchronous")}
+    return {name: value for name, value in fields.items() if value is not None}
 
 
 def open_trace(path: Path, imports: Sequence[str] = ()) -> tuple[World, Trace]:

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from quorate.cli.workbench.play import play_command
+from quorate.cli.workbench.play import _run_of_claim, play_command
 from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
-from quorate.workbench.playground.api import Playground
+from quorate.workbench.playground.api import Playground, Request
 from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.requests import JSON, ask
 
@@ -43,6 +43,13 @@ def test_the_command_opens_a_recorded_run_until_ctrl_c(
     assert process.returncode == 0
     state = json.loads(body)
     assert len(state["rows"]) > len(state["nodes"])  # more has happened than their starts
+
+
+@pytest.mark.slow
+def test_the_claim_that_two_phase_commit_blocks_opens_a_blocked_run() -> None:
+    page = Playground(_run_of_claim("2pc-blocks")).respond(Request())
+    assert [node["name"] for node in page["nodes"] if not node["up"]] == ["tm"]
+    assert page["explanations"]
 
 
 @pytest.mark.slow

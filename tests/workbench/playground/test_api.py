@@ -94,7 +94,7 @@ def test_a_message_arrives_once_for_each_copy() -> None:
     delivery = game.buttons("p1 a2")["Deliver"]["move"]
     game.press("p1 a2", "Drop")
     game.make(delivery)
-    assert game.state.keys() == {"error"}
+    assert game.state.keys() == {"error", "is_about_file"}
     assert game.state["error"].startswith("move 11 ")
 
 
@@ -141,6 +141,28 @@ def test_a_lying_commander_is_no_loyal_one_and_going_back_restores_him() -> None
     assert [node["output"] for node in game.state["nodes"]] == [None, *["Decided(retreat)"] * 2]
     game.send(run={**game.state["run"], "at": 3})
     assert not any(node["traitor"] for node in game.state["nodes"])
+
+
+@pytest.mark.slow
+def test_a_lie_has_the_text_that_its_button_had() -> None:
+    """The primary's PrePrepare has a digest, for which the menus list several forgeries."""
+    game = Game("protocol=pbft")
+    while not any(message["name"] == "Prepare" for message in game.state["in_flight"]):
+        game.act("advance")
+    before = game.state
+    for lie in before["in_flight"][-1]["lies"]:
+        game.state = before
+        game.make(lie["move"])
+        assert game.state["in_flight"][-1]["text"] == lie["label"]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "setting"),
+    [("paxos", "proposers"), ("two_phase_commit", "participants"), ("paxos_commit", "leaders")],
+)
+def test_a_world_without_an_essential_role_is_rejected(protocol: str, setting: str) -> None:
+    header = Header(protocol=protocol, settings={setting: "0"}, executor="play")
+    assert setting in Game(fragment_of(Playthrough(header))).state["error"]
 
 
 def test_moves_outside_the_model_are_named() -> None:
@@ -206,6 +228,12 @@ def test_a_link_gives_the_same_page_in_another_playground() -> None:
 )
 def test_a_bad_link_is_explained(fragment: str, error: str) -> None:
     assert error in Game(fragment).state["error"]
+
+
+def test_a_link_gets_the_same_message_wherever_it_is_cut_off() -> None:
+    """Four lengths in a row meet the errors of both base64 and JSON, which no player should see."""
+    fragment = Game().state["fragment"]
+    assert len({Game(fragment[:length]).state["error"] for length in range(40, 44)}) == 1
 
 
 @pytest.mark.parametrize("acceptors", ["50", "1000000000"])
@@ -336,8 +364,11 @@ def test_a_link_may_abbreviate_the_protocol() -> None:
     assert Game("protocol=2pc").state == Game("protocol=two_phase_commit").state
 
 
-def test_a_python_error_is_explained_by_a_count_that_is_too_low() -> None:
-    """The duel divides by the number of acceptors, and does not check it first."""
+def test_a_python_error_is_explained_by_a_count_that_is_too_low(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """The duel divides by the number of acceptors. Here it does not check that number first."""
+    monkeypatch.setattr("quorate.protocols.paxos.paxos.require_at_least", lambda *_, **__: None)
     game = Game("protocol=paxos&world=duel")
     game.send(run={"header": game.state["run"]["header"] | {"settings": {"acceptors": "0"}}})
     assert "acceptors=0" in game.state["error"]

@@ -155,3 +155,18 @@ def test_each_client_reaches_a_new_leader_with_its_first_retry() -> None:
     play_until(session, lambda: min(count("c1", Appended), count("c2", Appended)) >= 2)
     for client in ("c1", "c2"):  # each response is followed by the offer of the next value
         assert count(client, Offered) - count(client, Appended) <= 1
+
+
+@pytest.mark.slow
+def test_blank_slots_are_explained_by_the_snapshot_that_a_replica_has_installed() -> None:
+    """The leader is down for 12 slots. The others truncate every 8, so it cannot replay them."""
+    session = opened("multi_paxos")
+    play_until(session, lambda: all(row.cells[0].value for row in rows(session)))
+    [leader] = [row.name for row in rows(session) if row.leads]
+    session.make(CrashNode(leader))
+    play_until(session, lambda: log_table(session, session.notation).slots[-1] > 13)
+    assert "snapshot" not in log_table(session, session.notation).note
+    session.make(StartNode(leader))
+    row = session.lanes[leader]
+    play_until(session, lambda: rows(session)[row].cells[1].status is SlotStatus.COMPACTED)
+    assert re.search(f"{leader} .* snapshot", log_table(session, session.notation).note)

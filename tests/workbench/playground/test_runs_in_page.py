@@ -9,7 +9,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser, Route, expect
 
 from quorate.cli import run as quorate
 from quorate.workbench.playground.server import PlaygroundServer
@@ -176,6 +176,145 @@ def test_a_changed_file_is_loaded_again(
     expect(page.locator("#ring .node b")).to_have_text(["a", "c"])
 
 
+def test_a_mistake_in_the_file_does_not_cost_the_run(
+    player: Player, play: Callable[[str], None], tmp_path: Path
+) -> None:
+    """The run has two starts and three more moves. Each mistake is loaded, and then corrected.
+
+    The property raises only once a node is down, so a new run would open without an error. With the
+    node renamed, only the first move can be made.
+    """
+    page = player.page
+    correct = BANK.replace("-1", "+1").replace("always", "at_rest")
+    (tmp_path / "bank.py").write_text(correct)
+    (tmp_path / "rules.py").write_text("LOWEST = 0")
+    play("bank.py")
+    for label in ("Crash", "Restart", "Crash"):
+        player.at_node("a", label)
+
+    def save(text: str) -> None:
+        (tmp_path / "bank.py").write_text(text)
+        page.reload()
+        page.wait_for_selector("body[aria-busy=false]")
+
+    raises = correct.replace("return all(", "return 1 / (len(state.actors) - 1) and all(")
+    for mistake, notice in ((raises, "ZeroDivision"), (correct.replace('"b"', '"c"'), "move 2")):
+        save(mistake)
+        expect(page.locator("#notice")).to_contain_text(notice)
+        save(correct)
+        assert "move 5 of 5" in page.inner_text("#clock")
+
+    save(raises)
+    assert not page.locator("main").is_visible()
+    page.click("#notice a")
+    expect(page.locator("#clock")).to_contain_text("move 2 of 2")
+
+
+def test_a_link_that_is_cut_off_opens_the_first_run_with_a_message(player: Player) -> None:
+    page = player.page
+    link = page.url[:-20]
+    page.goto("about:blank")
+    page.goto(link)
+    expect(page.locator("#protocol")).to_have_value("paxos")
+    expect(page.locator("#notice.error")).to_contain_text("link")
+
+
+@pytest.mark.nightly(except_for=["ben_or", "lease"])
+@pytest.mark.parametrize(
+    "protocol", ["ben_or", "lease", "failure_detector", "heartbeat", "phi_accrual", "swim"]
+)
+def test_a_run_that_a_bound_has_stopped_violates_nothing(player: Player, protocol: str) -> None:
+    """These worlds stop before their liveness properties hold: `lease` because its time ends."""
+    player.choose(protocol=protocol, world="small", speed="fast")
+    player.page.click("#play")
+    expect(player.page.locator("#notice")).to_be_visible()  # nothing more happens
+    assert player.red() == {}
+    expect(player.page.locator("#explanations")).to_be_hidden()
+    expect(player.page.locator("#properties .open").last).to_contain_text("unknown")
+
+
+def test_a_mutants_trace_opens_without_a_warning_and_fits_a_laptop(
+    player: Player, play: Callable[[str], None], tmp_path: Path
+) -> None:
+    """A timer of 0 to 2,000 ms fires while a message is in flight, which synchrony allows."""
+    page = player.page
+    page.set_viewport_size({"width": 1280, "height": 720})
+    mutant = ["causal_multicast", "--mutant", "timestamp_omits_dependencies"]
+    assert quorate(["check", *mutant, "--trace", str(tmp_path / "t.json")]) == 1
+    play("t.json")
+    assert list(player.red()) == ["causal order"]
+    assert page.inner_text("#assumptions") == ""
+    parts = page.locator(".mutation .added, .mutation .removed, #properties li").all()
+    assert len(parts) > 5  # there are five properties
+    for part in parts:
+        expect(part).to_be_in_viewport(ratio=0.99)
+
+
+def hold_next_request(player: Player, button: str) -> Callable[[], None]:
+    """Click a button, and return a function that lets the response to its request arrive."""
+    page = player.page
+    held: list[Route] = []
+    page.route("**/call", lambda route: held.append(route), times=1)
+    page.click(button)
+    while not held:
+        page.wait_for_timeout(10)
+
+    def release() -> None:
+        held[0].continue_()
+        player.wait()
+
+    return release
+
+
+@pytest.mark.parametrize("button", ["#play", "#step"])
+def test_a_late_response_does_not_swallow_a_click_on_a_node(player: Player, button: str) -> None:
+    """The response arrives between pressing and releasing the mouse button."""
+    page = player.page
+    release = hold_next_request(player, button)
+    page.locator("#ring .node b").first.hover(force=True)
+    page.mouse.down()
+    release()
+    page.mouse.up()
+    assert page.locator("#menu").is_visible()
+    assert page.inner_text("#play") == "Play"
+    assert ("move 6 of 6" in page.inner_text("#clock")) == (button == "#play")  # the six starts
+
+
+@pytest.mark.parametrize("button", ["#play", "#step"])
+def test_a_late_response_does_not_move_a_slider_that_is_held(player: Player, button: str) -> None:
+    """The slider is dragged to its left end, and the response arrives before it is released."""
+    page = player.page
+    release = hold_next_request(player, button)
+    slider = page.locator("#position").bounding_box()
+    assert slider is not None
+    page.locator("#position").hover()
+    page.mouse.down()
+    page.mouse.move(slider["x"], slider["y"] + slider["height"] / 2)
+    release()
+    assert page.inner_text("#play") == "Play"
+    page.mouse.up()
+    player.wait()
+    assert page.inner_text("#clock").startswith("move 0 of")
+
+
+def test_a_reload_keeps_the_speed(player: Player) -> None:
+    player.choose(speed="fast")
+    player.press("Step")
+    player.page.reload()
+    player.wait()
+    assert player.page.inner_text("#speed option:checked") == "fast"
+
+
+def test_the_names_of_many_nodes_fit_their_discs(player: Player) -> None:
+    page = player.page
+    page.set_viewport_size({"width": 1280, "height": 720})
+    player.press("Settings")
+    page.fill("input[name=proposers]", "11")
+    player.press("Apply")
+    too_wide = "all => all.filter(name => name.scrollWidth > name.parentNode.clientWidth).length"
+    assert page.locator("#ring .node b").evaluate_all(too_wide) == 0
+
+
 def test_a_trace_opens_under_each_of_its_suffixes(
     player: Player, play: Callable[[str], None], tmp_path: Path, trace: bytes
 ) -> None:
@@ -296,3 +435,5 @@ def test_on_a_phone_a_swipe_does_not_stop_play_but_a_tap_does(
         assert page.locator("#logs > div").evaluate("view => view.scrollLeft") > 0
         page.tap("#title")
         expect(page.locator("#play")).to_have_text("Play")
+        page.locator("#diagram").scroll_into_view_if_needed()
+        expect(page.locator("#play")).to_be_in_viewport(ratio=0.99)

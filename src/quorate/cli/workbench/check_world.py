@@ -10,7 +10,7 @@ from quorate._util import progress_display, terminal
 from quorate.cli.workbench.check_progress import progress_on
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.file_warnings import unchecked_in_file
-from quorate.kernel import Header, Trace
+from quorate.kernel import Header, Trace, World
 from quorate.protocols import worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Status, Verdict, check
@@ -19,6 +19,7 @@ from quorate.workbench.modelcheck.result import print_summary
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.traces.export import is_replayable
+lazy from quorate.workbench.playground.trace_import import run_of
 
 
 def header_of(
@@ -44,7 +45,8 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
     with checking_determinism(Task.of(header)), progress_display.ticker() as tick:
         result = check(world, header=header, progress=progress_on(tick), **options)
     unchecked = unchecked_in_file(header.protocol, world)
-    result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked))
+    untimely = _synchrony_warnings(world, result)
+    result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked, *untimely))
 
     violation = result.violation
     if path is not None and violation is not None and violation.trace is not None:
@@ -59,6 +61,18 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         if violation is not None and violation.trace is not None:
             print_counterexample(violation, violation.trace, path, result.reduced)
     return result.exit_code
+
+
+def _synchrony_warnings(world: World, result: Result) -> tuple[str, ...]:
+    """Return a warning if the counterexample cannot happen while the world is synchronous."""
+    trace = result.violation and result.violation.trace
+    if not (world.synchronous and trace and run_of(trace).header.synchronous is False):
+        return ()
+    return (
+        "the counterexample needs a late or lost message, which this synchronous world rules out. "
+        "The checker keeps to synchrony only on the network ROUNDS: check a world with that "
+        "network, or use `quorate simulate`",
+    )
 
 
 def _report(header: Header, result: Result) -> None:

@@ -17,6 +17,7 @@ from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.lint.world_warnings import find_warnings
+from quorate.workbench.modelcheck.bounded_runs import TIME_ENDS, time_ends
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch
@@ -140,7 +141,11 @@ def check(
     crashes = world.crashes if crashes is None else crashes
     _validate(world, engine, network, crashes, symmetry, reduce)
 
-    header = header or HEADER
+    header = msgspec.structs.replace(
+        header or HEADER,
+        network=None if network is world.network else network,
+        crashes=None if crashes == world.crashes else crashes,
+    )
     began = time.perf_counter()
     forget()  # the warnings are about this world only
     model = (SymmetricModel if symmetry else Model)(world, network, crashes)
@@ -273,8 +278,8 @@ def _liveness_obstacle(model: Model, reduced: bool) -> str | None:
         # representatives on which "some node" always moves can stand for a run that starves one
         # node, or for a fair one.
         return "runs are not judged under symmetry: check without it"
-    if model.timed:
-        return "runs are not judged where nodes have clocks, because time ends"
+    if time_ends(model.world):
+        return TIME_ENDS
     if reduced:
         # The reduced graph lacks the cycles of invisible transitions, so a node that spins forever
         # without sending would go unnoticed.
@@ -315,9 +320,9 @@ def _liveness_verdicts(
                 return check_liveness(explore_folded(model, progress), eventual, header)
         obstacle = f"this needs the graph of over {search.keep_max:,} states"
         obstacle = obstacle if stop_reason is None else f"the search ended at {stop_reason}"
-    time_ends = bool(model.timed)
+    is_bounded = time_ends(model.world)
     return [
-        Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", bounded=time_ends)
+        Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", bounded=is_bounded)
         for prop in eventual
     ]
 

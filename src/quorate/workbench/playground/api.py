@@ -23,6 +23,7 @@ from quorate.workbench.playground.moves import Lie, Move, StartNode
 from quorate.workbench.playground.page_state import Data, page_state
 from quorate.workbench.playground.protocol_file import ProtocolFile
 from quorate.workbench.playground.session import ImpossibleMove, Session
+from quorate.workbench.playground.trace_import import as_modelled
 from quorate.workbench.playground.violation_search import find_violation, search_obstacle
 from quorate.workbench.trace_world import world_of
 
@@ -75,13 +76,24 @@ class Playground:
         self._latest: tuple[object, Session] | None = None
 
     def call(self, request: str | bytes) -> str:
-        """Respond to a `Request` with what the page shows, or with {"error": text}."""
+        """Respond to a `Request` with what the page shows, or with {"error": text}.
+
+        An error also has "is_about_file", which is true if the run is one of the user's file. An
+        edit can then correct the error, so the page must keep the run.
+        """
+        is_about_file = False
         try:
-            response = self.respond(msgspec.json.decode(request, type=prepared(Request)))
+            decoded = msgspec.json.decode(request, type=prepared(Request))
+            run = self._run_of(decoded)
+            is_about_file = self._is_own(run.header)
+            response = self.respond(replace(decoded, run=run))
         except (QuorateError, msgspec.DecodeError) as error:
-            response = {"error": str(error)}
+            response = {"error": str(error), "is_about_file": is_about_file}
         except Exception as error:  # the user's property or world has raised an exception
-            response = {"error": f"{error!r}{error_location(error)}"}
+            response = {
+                "error": f"{error!r}{error_location(error)}",
+                "is_about_file": is_about_file,
+            }
         return msgspec.json.encode(response, enc_hook=encode_hook).decode()
 
     def respond(self, request: Request) -> Data:
@@ -89,11 +101,10 @@ class Playground:
 
         Raises UsageError for an unknown world or an impossible move.
         """
-        run = request.run or (run_in(request.fragment) if request.fragment else self._first)
-        header = replace(run.header, protocol=protocols.full_name(run.header.protocol))
-        run = replace(run, header=header)
-        self._admit(run.header)
-        if self._file is not None and header.protocol.endswith(".py"):
+        run = self._run_of(request)
+        header = run.header
+        self._admit(header)
+        if self._file is not None and self._is_own(header):
             self._file.refresh()
             return self._respond_for_file(request.action, run)
         try:
@@ -106,6 +117,14 @@ class Playground:
                 raise UsageError(excuse) from error
             raise
 
+    def _run_of(self, request: Request) -> Playthrough:
+        run = request.run or (run_in(request.fragment) if request.fragment else self._first)
+        protocol = protocols.full_name(run.header.protocol)
+        return replace(run, header=replace(run.header, protocol=protocol))
+
+    def _is_own(self, header: Header) -> bool:
+        return header.protocol.endswith(".py") and header.protocol in self._protocols
+
     def _respond_for_file(self, action: Action, run: Playthrough) -> Data:
         """Perform an action on as much of a run as the file's present code can reproduce."""
         try:
@@ -115,7 +134,9 @@ class Playground:
                 raise
             shortened = Playthrough(run.header, run.moves[: error.index])
             notice = f"With the file's present code, {error}. The run now ends before that move."
-            return self._perform(Action.SHOW, shortened) | {"notice": notice}
+            # The address keeps the later moves, because the next edit may make them possible again.
+            kept = {"notice": notice, "fragment": fragment_of(run)}
+            return self._perform(Action.SHOW, shortened) | kept
 
     def _perform(self, action: Action, run: Playthrough) -> Data:
         moves = run.moves
@@ -135,10 +156,15 @@ class Playground:
             if len(session.moves) == at:
                 notice = "Nothing more happens by itself."
         elif action is Action.SEARCH:
+            broken = len(session.broken_assumptions)
             result = find_violation(session)
             notice = result.text
             if not result.found:  # take back the repairs that the search began with
                 session = self._session(run.header, moves[:at])
+                latest = self._latest
+            elif len(session.broken_assumptions) > broken:
+                run = replace(run, header=as_modelled(run.header, session.world, "check"))
+                session = self._session(run.header, session.moves)
                 latest = self._latest
         # A failed `ctx.require` names an invariant, so it is shown as a violation.
         if any(not isinstance(error, ProtocolBug) for error in session.errors):
@@ -160,7 +186,7 @@ class Playground:
             "setup": setup,
             "search_obstacle": search_obstacle(session),
             "silent_traitors": silent_traitors(session),
-            "too_many_traitors": too_many_traitors(session, run.header.protocol, setup["settings"]),
+            "too_many_traitors": too_many_traitors(session, run.header, setup["settings"]),
             **page_state(session, run.header),
         }
 
@@ -229,12 +255,24 @@ class Playground:
             "summary": " ".join((inspect.getdoc(maker) or "").split()),
             "model": None,
             "version": self._file.version if self._file else 0,
+            "overrides": _overrides(header),
             "mistake": mutants.get(header.mutant or ""),
         }
         if not name.endswith(".py"):
             protocol = protocols.find(name)
             setup |= {"title": protocol.title, "summary": protocol.summary, "model": protocol.model}
         return setup
+
+
+def _overrides(header: Header) -> str:
+    """Name the settings with which the checker or the simulator has found a run, if any."""
+    settings = (
+        header.network and f"network {header.network.value}",
+        header.crashes is not None and f"crashes {header.crashes}",
+        header.synchronous is False and "no synchrony, so that messages may be late or lost",
+    )
+    text = ", ".join(filter(None, settings))
+    return text and f"This run was found with {text}."
 
 
 def _excuse(header: Header, is_beyond_model: bool) -> str:

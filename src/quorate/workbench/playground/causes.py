@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from quorate import protocols
-from quorate.kernel import Actor, Crash
+from quorate.kernel import Actor, Crash, Header
 from quorate.kernel.process import roles_of
 from quorate.workbench.adversary.strategy import Strategy, is_faithful
 from quorate.workbench.playground.session import Session
@@ -57,10 +57,13 @@ def silent_traitors(session: Session) -> str:
     return names and f"Traitors in this world: {names}. A traitor is silent until you click Tell."
 
 
-def too_many_traitors(session: Session, protocol: str, settings: Mapping[str, Any]) -> str:
+def too_many_traitors(session: Session, header: Header, settings: Mapping[str, Any]) -> str:
     """Say so if a Byzantine protocol of the catalogue has more traitors than it tolerates."""
+    protocol = header.protocol
     if protocols.chapters().get(protocol) != "byzantine":
         return ""
+    if header.mutant and not session.forged:
+        return ""  # a mutant's world has only lies that the correct protocol withstands
     # PBFT tolerates any number of faulty clients, which are named c1, c2 and so on.
     members = [node for node in session.nodes if not node.initial.me.startswith("c")]
     traitors = [node.initial.me for node in members if not is_faithful(node.actor)]

@@ -52,4 +52,6 @@ def run_in(fragment: str) -> Playthrough:
         text = zlib.decompressobj().decompress(packed, RUN_MAX_BYTES)
         return msgspec.json.decode(text, type=prepared(Playthrough))
     except (ValueError, zlib.error, msgspec.DecodeError) as error:
-        raise UsageError(f"invalid link ({error}); check that it was copied completely") from error
+        raise UsageError(
+            "this link does not describe a run; check that it was copied completely"
+        ) from error

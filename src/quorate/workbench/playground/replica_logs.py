@@ -77,7 +77,8 @@ def log_table(session: Session, show: Notation) -> LogTable | None:
         LogRow(log.name, log.role if up else "down", up and log.leads, list(map(log.cell, slots)))
         for log, up in logs
     ]
-    return LogTable(slots, rows, logs[0][0].legend, _explain_repeated_value(rows))
+    notes = (*_explain_fetched_slots(rows, logs[0][0].saved_state), _explain_repeated_value(rows))
+    return LogTable(slots, rows, logs[0][0].legend, " ".join(filter(None, notes)))
 
 
 def _batches_in(steps: list[Step]) -> dict[bytes, Batch]:
@@ -102,6 +103,17 @@ def _outputs_of(me: NodeId, steps: list[Step]) -> Iterator[Output]:
                 yield effect.output
 
 
+def _explain_fetched_slots(rows: list[LogRow], saved_state: str) -> Iterator[str]:
+    """Say why replicas have decided slots without a value."""
+    decided = (SlotStatus.DECIDED, SlotStatus.COMPACTED)
+    for row in rows:
+        if any(cell.status in decided and not cell.value for cell in row.cells):
+            yield (
+                f"{row.name} has installed another replica's {saved_state}, so it has never seen "
+                "the values of its blank slots."
+            )
+
+
 def _explain_repeated_value(rows: list[LogRow]) -> str:
     """Say why a replica has decided one value in several slots. Returns "" if none has."""
     for row in rows:
@@ -121,6 +133,8 @@ class _PaxosLog:
 
     Values that the replica has already truncated are recovered from its earlier steps.
     """
+
+    saved_state = "snapshot"
 
     def __init__(self, replica: multi_paxos.Replica, steps: list[Step], show: Notation) -> None:
         self.name = replica.me
@@ -161,6 +175,8 @@ class _PbftLog:
 
     Batches that the replica has already truncated are recovered from its earlier steps.
     """
+
+    saved_state = "checkpoint"
 
     def __init__(
         self, replica: pbft.Replica, steps: list[Step], batches: dict[bytes, Batch], show: Notation

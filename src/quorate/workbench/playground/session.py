@@ -51,6 +51,7 @@ from quorate.workbench.playground.moves import (
     StartNode,
     StepMove,
 )
+from quorate.workbench.playground.timing import Timing
 from quorate.workbench.sim.trace_executor import ExecutedNode, Execution, Impossible
 from quorate.workbench.traces.diagram_model import Sent, Step
 from quorate.workbench.traces.notation import Notation
@@ -71,6 +72,10 @@ class ImpossibleMove(UsageError):
     def __init__(self, index: int, why: Impossible) -> None:
         super().__init__(f"move {index + 1} is impossible: {why}")
         self.index = index
+
+
+class RunTooLong(UsageError):
+    """A run already has `MOVES_MAX` moves."""
 
 
 class Pending(NamedTuple):
@@ -130,11 +135,15 @@ class Session:
         self.violations: dict[str, tuple[int, dict[NodeId, Actor]]] = {}
         self.errors: list[Exception] = []
         self._armed: dict[tuple[NodeId, Timer], Pending] = {}
+        self._delays_ms: dict[tuple[NodeId, Timer], tuple[int, int]] = {}
+        self._timing = Timing()
+        self._last_restart: dict[int, int] = {}  # by lane: the index of that move
 
     def make(self, move: Move) -> None:
         """Make a move. Raises UsageError if it is impossible; the session is then unusable."""
         if len(self.moves) >= MOVES_MAX:
-            raise UsageError(f"a run is limited to {MOVES_MAX:,} moves; go back or reset")
+            raise RunTooLong(f"a run is limited to {MOVES_MAX:,} moves; go back or reset")
+        self._timing.add_move()
         try:
             entry = self._carry_out(move)
         except Impossible as why:
@@ -171,6 +180,23 @@ class Session:
             return f"{receiver.initial.me} has a choice to make first"
         return None
 
+    def is_hit_by_crash(self, number: int) -> bool:
+        """Return whether the receiver of a message in flight has been down since it was sent.
+
+        Such a message may be lost on any network: the checker lets a node crash after it has taken
+        a message from its link, and the simulator drops what arrives at a node that is down.
+        """
+        lane = self.messages[number].target
+        is_down = self.nodes[lane].started and not self.nodes[lane].up
+        return is_down or self._last_restart.get(lane, -1) > self.in_flight[number].move
+
+    def ahead_of(self, number: int) -> list[int]:
+        """Return the messages in flight that a FIFO link would deliver before message `number`."""
+        link = self.envelope(number)[:2]
+        return [
+            other for other in self.in_flight if other < number and self.envelope(other)[:2] == link
+        ]
+
     def forgeries(self, number: int) -> list[Message]:
         """Return the forged messages that the sender of message `number` could send instead."""
         message = self.messages[number]
@@ -190,6 +216,10 @@ class Session:
             case StartNode(name):
                 node = self._node(name)
                 self.execution.gone.discard(name)
+                if node.started:
+                    self._last_restart[self.nodes.index(node)] = len(self.log)
+                else:  # the nodes of a synchronous world start together
+                    self._timing.at_most(0, len(self.log), 0)
                 return self._step(move, node, Start(node.started), self.now_ms)
             case Deliver(number):
                 return self._deliver(move, number)
@@ -202,8 +232,9 @@ class Session:
             case CrashNode(name, loss):
                 return self._apply_event(self._node(name), _crash(None, loss))
             case Drop(number):
+                is_hit = number in self.in_flight and self.is_hit_by_crash(number)
                 self._pop_in_flight(number)
-                self._assume(self.is_lossy, "no message is lost")
+                self._assume(self.is_lossy or is_hit, "no message is lost")
                 return self._note(f"lost: {self._described(number)}")
             case Duplicate(number):
                 if not 0 <= number < len(self.messages):
@@ -223,14 +254,14 @@ class Session:
                 return self._note("all links work again")
 
     def _deliver(self, move: Deliver, number: int) -> Step:
+        self._assume_punctual()
         pending = self._pop_in_flight(number)
         if why := self.obstacle(number):
             raise Impossible(why)
 
         message = self.messages[number]
         if self.world.network is Network.FIFO:
-            earlier = (self.envelope(other)[:2] for other in self.in_flight if other < number)
-            self._assume((message.src, message.to) not in earlier, "each link delivers in order")
+            self._assume(not self.ahead_of(number), "each link delivers in order")
 
         self.messages[number] = msgspec.structs.replace(message, received=len(self.log))
         node, event = self.execution.arrival(self.envelope(number))
@@ -243,14 +274,26 @@ class Session:
         if (role, timer) not in node.timers:
             raise Impossible(f"{role} has no timer {brief(timer)}")
         # A traitor's timers only represent the messages that it may send, so they fire at once.
-        due_ms = self.now_ms if role in self.world.byzantine else self._armed[role, timer].due_ms
-        if self.world.synchronous:
-            for number, pending in self.in_flight.items():
-                receiver = self.nodes[self.messages[number].target]
-                if receiver.up and is_faithful(receiver.actor):
-                    in_time = due_ms - pending.since_ms <= SYNCHRONY_MS
-                    self._assume(in_time, "messages arrive before a timeout")
+        due_ms = self.now_ms
+        if role not in self.world.byzantine:
+            armed = self._armed[role, timer]
+            due_ms = armed.due_ms
+            if self.world.synchronous:
+                least, most = self._delays_ms[role, timer]
+                self._timing.at_least(armed.move, len(self.log), least)
+                self._assume_punctual()
+                # If this fails, the timer is late. That delays no message, so it is allowed.
+                self._timing.at_most(armed.move, len(self.log), most)
         return self._step(move, node, address(node.initial, role, Timeout(timer)), due_ms)
+
+    def _assume_punctual(self) -> None:
+        """Record if the present move comes too late for a message of a synchronous world."""
+        for number, pending in self.in_flight.items() if self.world.synchronous else ():
+            receiver = self.nodes[self.messages[number].target]
+            if is_faithful(receiver.actor) and not self.is_hit_by_crash(number):
+                in_time = self._timing.at_most(pending.move, len(self.log), SYNCHRONY_MS)
+                self._assume(in_time, "messages arrive before a timeout")
+                return  # the other messages were sent later
 
     def _lie(self, move: Lie) -> Note:
         self._pop_in_flight(move.message)
@@ -297,6 +340,7 @@ class Session:
                 least, most = effect.after_ms
                 due_ms = self.now_ms + least + self.draw(most - least + 1, (role, effect.timer))
                 self._armed[role, effect.timer] = Pending(len(self.log), self.now_ms, due_ms)
+                self._delays_ms[role, effect.timer] = effect.after_ms
 
         show = self.notation
         step = Step(

@@ -2,10 +2,24 @@
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.kernel import At, Choice, Crash, NodeId, Receive, Record, Timeout, Trace, TraceEvent
+from quorate.kernel import (
+    At,
+    Choice,
+    Crash,
+    Header,
+    Kind,
+    Network,
+    NodeId,
+    Receive,
+    Record,
+    Timeout,
+    Trace,
+    TraceEvent,
+    World,
+)
 from quorate.kernel.events import core
 from quorate.kernel.formatting import brief
 from quorate.kernel.trace import message_digest
@@ -20,65 +34,124 @@ from quorate.workbench.playground.moves import (
     Pick,
     StartNode,
 )
-from quorate.workbench.playground.session import Session
+from quorate.workbench.playground.session import MOVES_MAX, RunTooLong, Session
+from quorate.workbench.sim.swarm import has_reliable_links
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.crash_effects import unheard_steps
-from quorate.workbench.traces.step_descriptions import Link, handled, role_of
+from quorate.workbench.traces.step_descriptions import Link, arrival_of, handled, role_of
 
 
 def run_of(trace: Trace, title: str = "") -> Playthrough:
-    """Convert a trace to a run for the playground.
+    """Convert a trace to a run for the playground, in the world as its executor has modelled it.
 
     The run opens at its last move, because the end of a trace shows its result.
+
+    Raises UsageError if the trace is too long, or if one of its steps is impossible.
     """
-    session = Session(world_of(trace.header))
-    follow(session, trace.records)
-    header = msgspec.structs.replace(
-        trace.header, executor=EXECUTOR, seed=None, violated=None, loop=None
-    )
+    header = trace.header
+    session = _replayed(header, trace)
+    modelled = as_modelled(header, session.world, header.executor)
+    if session.broken_assumptions and modelled != header:
+        header = modelled
+        session = _replayed(header, trace)
+    header = replace(header, executor=EXECUTOR, seed=None, violated=None, loop=None)
     return Playthrough(header, tuple(session.moves), title=title)
 
 
-def follow(session: Session, records: Iterable[Record]) -> None:
+def as_modelled(header: Header, world: World, executor: str) -> Header:
+    """Return a header without the assumptions of `world` that `executor` does not make.
+
+    The checker keeps to synchrony only in rounds. The simulator gives lossy links to most worlds of
+    the catalogue, whose own networks only keep the checker's search small.
+    """
+    if world.synchronous:
+        is_ignored = executor == "check" and world.network is not Network.ROUNDS
+        return replace(header, synchronous=False) if is_ignored else header
+    is_own = header.protocol.endswith(".py")
+    if executor == "sim" and not is_own and not has_reliable_links(world):
+        return replace(header, network=Network.SET)
+    return header
+
+
+def _replayed(header: Header, trace: Trace) -> Session:
+    session = Session(world_of(header))
+    kinds = {prop.name: prop.kind for prop in session.world.properties}
+    is_stuck = kinds.get(header.violated or "") in (Kind.AT_REST, Kind.EVENTUALLY)
+    stuck_at = len(trace.records) if header.loop is None else header.loop
+    try:
+        follow(
+            session, trace.records, stuck_at if is_stuck and header.executor == "check" else None
+        )
+    except RunTooLong as error:
+        raise UsageError(
+            f"a run in the playground must have at most {MOVES_MAX:,} moves, but this trace has "
+            f"{len(trace.records):,} steps, and each lost or duplicated message takes a move too; "
+            "read it with `quorate replay`"
+        ) from error
+    return session
+
+
+def follow(session: Session, records: Iterable[Record], stuck_at: int | None = None) -> None:
     """Reproduce the steps of a trace by making the corresponding moves in `session`.
+
+    `stuck_at` is the index of the step from which the checker's run makes no progress, if any.
 
     Raises UsageError if one of the moves is impossible.
     """
     steps = tuple(records)
     unheard = unheard_steps(steps)
-    crashing = {record.node for record in steps if isinstance(record.event, Crash)}
+    last_crash = {step.node: i for i, step in enumerate(steps) if isinstance(step.event, Crash)}
+    lost: list[int] = []
     for index, record in enumerate(steps):
-        event = record.event
-        loss = None
-        if isinstance(event, Crash):
-            loss = Loss(event.sent, event.forgets, event.undone, event.unheard)
-            if event.during is None:
-                session.make(CrashNode(record.node, loss))
-                continue
+        lost += _make_step(session, record, index not in unheard)
+        # Over reliable links, a lost message waits for the crash that causes its loss.
+        for number in tuple(lost):
+            receiver = session.nodes[session.messages[number].target].initial.me
+            may_wait = not session.is_lossy and last_crash.get(receiver, -1) > index
+            if number not in session.in_flight:
+                lost.remove(number)
+            elif not may_wait or session.is_hit_by_crash(number):
+                session.make(Drop(number))
 
-        event = handled(event)
-        at_ms = event.at_ms if isinstance(event, At) else None
-        move = _move_for(session, record.node, event)
-        first_sent = len(session.messages)
-        session.make(
-            msgspec.structs.replace(move, at_ms=at_ms, heard=index not in unheard, crash=loss)
-        )
-        _drop_lost(session, record, first_sent, crashing)
+        if index + 1 == stuck_at and not session.is_lossy:
+            # The checker records no loss if a node takes a message and crashes. A fair run over
+            # reliable links delivers all other messages that matter.
+            later = {arrival_of(handled(step.event), step.node) for step in steps[stuck_at:]}
+            left = [number for number in session.in_flight if session.envelope(number) not in later]
+            _drop_hit(session, left)
 
 
-def _drop_lost(session: Session, record: Record, first_sent: int, crashing: set[NodeId]) -> None:
-    """Drop the lost messages of a step, which would otherwise appear to be in flight.
+def _make_step(session: Session, record: Record, heard: bool) -> list[int]:
+    """Make the move for a step, and return the messages of that step that the trace has lost."""
+    loss = None
+    if isinstance(event := record.event, Crash):
+        loss = Loss(event.sent, event.forgets, event.undone, event.unheard)
+        if event.during is None:
+            session.make(CrashNode(record.node, loss))
+            return []
 
-    Over reliable links, a message to a node that crashes stays in flight. To drop it would break
-    an assumption of the world, although only the crash has caused that loss.
-    """
-    losses = list(record.lost)
-    for number in range(first_sent, len(session.messages) if losses else 0):
+    event = handled(event)
+    at_ms = event.at_ms if isinstance(event, At) else None
+    move = _move_for(session, record.node, event)
+    if isinstance(move, Deliver) and session.world.network in (Network.FIFO, Network.ROUNDS):
+        _drop_hit(session, session.ahead_of(move.message))
+    first_sent = len(session.messages)
+    session.make(replace(move, at_ms=at_ms, heard=heard, crash=loss))
+
+    digests = list(record.lost)
+    lost = []
+    for number in range(first_sent, len(session.messages) if digests else 0):
         message = session.messages[number]
-        digest = message_digest(message.to, message.msg)
-        may_drop = session.is_lossy or session.nodes[message.target].initial.me not in crashing
-        if digest in losses and number in session.in_flight and may_drop:
-            losses.remove(digest)
+        if (digest := message_digest(message.to, message.msg)) in digests:
+            digests.remove(digest)
+            lost.append(number)
+    return lost
+
+
+def _drop_hit(session: Session, numbers: list[int]) -> None:
+    """Drop those of these messages that a receiver has lost in a crash, before it restarted."""
+    for number in numbers:
+        if session.is_hit_by_crash(number) and session.nodes[session.messages[number].target].up:
             session.make(Drop(number))
 
 
@@ -109,7 +182,7 @@ def _put_in_flight(session: Session, envelope: Link) -> int:
     src, to, msg = envelope
     lies = session.world.byzantine.get(src, ())
     sent = [index for index in range(len(session.messages)) if session.envelope(index) == envelope]
-    if (to, msg) in lies:
+    if (to, msg) in lies and session.execution.hosts[src].up:
         session.make(Fire(src, str(lies.index((to, msg)))))
     elif sent:
         session.make(Duplicate(sent[-1]))

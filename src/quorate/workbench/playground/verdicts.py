@@ -8,7 +8,8 @@ import msgspec
 
 from quorate.kernel import GlobalState, Kind, Property
 from quorate.kernel.ballot_cycles import repeats
-from quorate.kernel.process import reads_clock
+from quorate.kernel.process import reads_clock, roles_of
+from quorate.workbench.modelcheck.bounded_runs import TIME_ENDS, at_bound, bound_reason, time_ends
 from quorate.workbench.playground.moves import Deliver, Fire, Pick
 from quorate.workbench.playground.session import Session
 
@@ -83,15 +84,30 @@ def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
         if holds:
             return Status.HOLDS, "at rest"
         unless = " while nodes stay down" if down else ""
-        return Status.VIOLATED, f"blocked: nothing more can change{unless}"
+        return _judge_stuck(session, prop, f"blocked: nothing more can change{unless}")
     if prop.kind is Kind.AT_REST:
         return Status.OPEN, "not at rest yet"
 
     first = _cycle_start(session)
     if first is not None:
         moves = f"moves {first + 1} to {len(session.moves)}"
-        return Status.VIOLATED, f"livelock: {moves} can repeat forever"
+        return _judge_stuck(session, prop, f"livelock: {moves} can repeat forever")
     return Status.OPEN, "not yet"
+
+
+def _judge_stuck(session: Session, prop: Property, how: str) -> tuple[Status, str]:
+    """Judge a property that is false in a run that makes no more progress, as the checker does."""
+    world = session.world
+    if prop.kind is Kind.EVENTUALLY:
+        if time_ends(world):
+            return Status.OPEN, f"unknown: {TIME_ENDS}"
+        if is_at_bound := at_bound(world):
+            # The checker asks only about states in which all nodes run, so none may be missing.
+            state = session.execution.monitor.global_state()
+            roles = {role.me: role for node in session.nodes for role in roles_of(node.visible)}
+            if is_at_bound(GlobalState(roles | dict(state.actors), state.emitted)):
+                return Status.OPEN, f"unknown: {bound_reason(world)}"
+    return Status.VIOLATED, how
 
 
 def _cycle_start(session: Session) -> int | None:

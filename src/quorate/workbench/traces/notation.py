@@ -55,6 +55,14 @@ class Notation:
         return self._write(value, named=False)
 
     def _write(self, value: Any, named: bool) -> str:
+        # A traitor forges a digest by appending a prime. If that got a number of its own, the name
+        # would depend on which other forgeries had been formatted before.
+        if (
+            isinstance(value, bytes | str)
+            and value[-1:] in (b"'", "'")
+            and value[:-1] in self._digests
+        ):
+            return self._digests.setdefault(value, f"{self._digests[value[:-1]]}'")
         if _is_digest(value):
             return self._digests.setdefault(value, f"d{len(self._digests) + 1}")
         if isinstance(value, tuple):

@@ -19,6 +19,7 @@ import numpy as np
 
 from quorate.kernel import Header, Property, Trace
 from quorate.workbench.lint.predicate_dependencies import ActorsRead
+from quorate.workbench.modelcheck.bounded_runs import at_bound, bound_reason
 from quorate.workbench.modelcheck.counterexample import records_of_path, with_losses
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding
@@ -141,8 +142,7 @@ class FairRuns:
         Returns None if the absence of such a run proves that the property holds.
         """
         if is_bounded:
-            bounds = "; ".join(self.graph.model.world.bounds)
-            return f"it fails only where a bound holds: {bounds}"
+            return bound_reason(self.graph.model.world)
         if self.ballots is not None:
             # A folded graph lacks the states with many messages in flight, so it can show a
             # violation, but never that there is none.
@@ -176,17 +176,18 @@ class FairRuns:
         A state qualifies if its strongly connected component contains a state in which no bound of
         the world stops any role.
         """
-        world = self.graph.model.world
+        is_at_bound = at_bound(self.graph.model.world)
         component_of = self.components.component_of
-        if not (world.bounds or world.bounded) or not starts.size:
+        if is_at_bound is None or not starts.size:
             return slice(None)
         free = np.zeros(self.components.count, dtype=bool)
-        if world.bounded:
-            free[component_of[starts]] = True
-            members = np.flatnonzero(free[component_of])
-            bounded = self.graph.where(world.bounded, among=members)
-            free[:] = False
-            free[component_of[members[~bounded]]] = True
+        free[component_of[starts]] = True
+        members = np.flatnonzero(free[component_of])
+        # Only the world's own predicate reads actors, so the other one needs far fewer calls.
+        reads_actors = self.graph.model.world.bounded is not None
+        bounded = self.graph.where(is_at_bound, reads_actors, members)
+        free[:] = False
+        free[component_of[members[~bounded]]] = True
         return np.flatnonzero(free[component_of[starts]])
 
     def trace(self, lasso: Lasso, header: Header) -> Trace:

@@ -43,9 +43,9 @@ function mutant({ name, summary, diff, departures }, goTo) {
   return html("div", { class: "mutation" },
     html("h3", {}, `Mutant: ${name}`),
     html("p", {}, prose(summary)),
-    factList(departures, "departure", DEPARTURE_MARK, goTo),
     diff.length > 0 && html("small", {}, "Lines that differ (− original, + mutant):"),
-    html("div", { class: "code" }, diff.map((line) => codeLine(line[0], line.slice(2), style[line[0]]))));
+    html("div", { class: "code" }, diff.map((line) => codeLine(line[0], line.slice(2), style[line[0]]))),
+    factList(departures, "departure", DEPARTURE_MARK, goTo));
 }
 
 function factList(facts, style, mark, goTo) {

@@ -20,12 +20,14 @@ let waiting = 0;
 let visit = 0; // counts the browser's moves through its history
 let playing = null; // a token for the loop that is playing
 let touchedAt = -Infinity;
+let isSliding = false; // whether the player holds the slider
 
 /**
  * Sends a request after all earlier ones. `request` is a function, so that it can use their results.
- * It returns nothing if they have made it pointless.
+ * It returns nothing if they have made it pointless. The response is discarded unless `isWanted()` is
+ * still true when it arrives. Resolves to the error, if there is one.
  */
-function send(request, { progress = "", isLink = false, remark = "" } = {}) {
+function send(request, { progress = "", isLink = false, remark = "", isWanted = () => true } = {}) {
   const sentIn = visit;
   waiting += 1;
   document.body.ariaBusy = "true";
@@ -35,10 +37,10 @@ function send(request, { progress = "", isLink = false, remark = "" } = {}) {
       if (!body) return;
       if (progress) notify(progress);
       const response = await call(body);
-      if (response.error) throw new Error(response.error);
+      if (response.error) throw new Error(response.error, { cause: response });
       const end = await endingOf(response);
       // After the browser's Back, a late response would overwrite the run that it has restored.
-      if (sentIn !== visit) return;
+      if (sentIn !== visit || !isWanted()) return;
       remember(response, isLink);
       keepingFocus(() => show(response, end, remark));
     })
@@ -46,6 +48,7 @@ function send(request, { progress = "", isLink = false, remark = "" } = {}) {
       pause();
       notify(error.message, "error");
       if (state) drawSetup();
+      return error;
     })
     .finally(() => {
       waiting -= 1;
@@ -67,7 +70,7 @@ async function endingOf(response) {
 function remember({ run, fragment }, isLink) {
   const old = state?.run;
   const keepsAll = !old || (same(old.header, run.header) && same(old.moves, run.moves.slice(0, old.moves.length)));
-  history[isLink || keepsAll ? "replaceState" : "pushState"](null, "", `#${fragment}`);
+  history[isLink || keepsAll ? "replaceState" : "pushState"]({ speed: $("#speed").value }, "", `#${fragment}`);
 }
 
 function notify(text, style = "") {
@@ -97,7 +100,7 @@ function show(response, end, remark) {
   notify(state.notice || (isReloaded && RELOADED) || remark || state.run.title || "");
   if (isNewWorld) drawSetup();
   $("#position").max = state.run.moves.length;
-  $("#position").value = state.run.at;
+  if (!isSliding) $("#position").value = state.run.at;
   $("#clock").textContent = `move ${state.run.at} of ${state.run.moves.length} · ${state.now_ms} ms`;
   $("#back").disabled = state.run.at === 0;
   $("#search").disabled = Boolean(state.search_obstacle);
@@ -132,7 +135,9 @@ function drawSetup() {
   $("#title").replaceChildren(setup.title, html("small", {}, prose(setup.summary)));
   $("#summary").replaceChildren(
     ...prose(setup.model ? `Model: ${setup.model}. ` : ""),
-    html("b", {}, prose(setup.mistake ? `Mutant: ${setup.mistake}. ` : ""), state.silent_traitors));
+    setup.overrides && `${setup.overrides} `,
+    html("b", { class: "mistake" }, prose(setup.mistake ? `Mutant: ${setup.mistake}. ` : "")),
+    html("b", {}, state.silent_traitors));
 }
 
 // What the player can do.
@@ -148,19 +153,21 @@ function goTo(position) {
 }
 
 /** Follows the recorded future if there is one, and otherwise makes one move ("advance") or a frame of them ("play"). */
-function step(action) {
+function step(action, isWanted) {
   return send(() => {
     const { run } = state;
     return run.at < run.moves.length ? { run: { ...run, at: run.at + 1 } } : { action, run };
-  });
+  }, { isWanted });
 }
 
 async function play() {
   const token = (playing = {});
   $("#play").textContent = "Pause";
+  // A frame that arrives after a pause or a touch would replace what the player is pressing.
+  const isWanted = () => playing === token && performance.now() - touchedAt > TOUCH_MS;
   while (playing === token) {
     const began = performance.now();
-    if (began - touchedAt > TOUCH_MS) await step("play");
+    if (isWanted()) await step("play", isWanted);
     await new Promise((done) => setTimeout(done, began + frameMs() - performance.now()));
   }
 }
@@ -174,11 +181,15 @@ async function openLink() {
   pause();
   visit += 1;
   const fragment = location.hash.slice(1);
-  await send(() => ({ fragment }), { isLink: true });
-  if (state || waiting || !fragment) return;
-  const problem = $("#notice").textContent; // show the first run in place of a bad link
-  await send(() => ({}));
-  notify(problem, "error");
+  const error = await send(() => ({ fragment }), { isLink: true });
+  if (!error || state || waiting || !fragment) return;
+  if (error.cause?.is_about_file) {
+    // Another run would replace this one in the address, although an edit can correct the error.
+    $("#notice").append(" Correct the file and reload, or ", html("a", { href: "#" }, "start a new run"), ".");
+    return;
+  }
+  // Show the first run in place of a bad link.
+  if (error.cause && !(await send(() => ({})))) notify(error.message, "error");
 }
 
 document.addEventListener("move", ({ detail: move }) => {
@@ -237,7 +248,14 @@ $("#step").onclick = () => {
   step("advance");
 };
 $("#reset").onclick = () => open(state.run.header);
+$("#position").onpointerdown = () => {
+  pause();
+  isSliding = true;
+};
+for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => (isSliding = false));
 $("#position").onchange = ({ target: { valueAsNumber } }) => goTo(() => valueAsNumber);
+$("#speed").value = history.state?.speed ?? $("#speed").value; // a reload keeps the history's state
+$("#speed").onchange = ({ target: { value: speed } }) => history.replaceState({ speed }, "");
 $("#search").onclick = () => {
   pause();
   send(() => ({ action: "search", run: state.run }), { progress: "The checker is searching…" });

@@ -9,6 +9,7 @@ const LABELLED_MAX = 12; // if there are more messages than this, only the first
 const STOPS = [0.42, 0.5, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82]; // where along its link a message may wait
 const SHIFTS = [12, 0, 36, -12, 60, -36]; // and how far to the right of it, in pixels
 const pills = new Map(); // by the number of the message
+const discs = []; // the buttons of the nodes
 let drawnSize = "";
 
 /** Draws a state. If it follows the one drawn before, messages move for `duration` milliseconds. */
@@ -32,11 +33,14 @@ export function drawRing(state, duration) {
     svg("ellipse", { class: "oval", ...oval }),
     ...links(state, centres),
     ...state.nodes.map((node, index) => timerArc(node, centres[index], radius + 5)));
-  ring.querySelectorAll(".node, .output").forEach((each) => each.remove());
+  ring.querySelectorAll(".output").forEach((each) => each.remove());
+  // The buttons of the nodes stay, because a click is lost if its element is replaced while it is pressed.
+  while (discs.length > state.nodes.length) discs.pop().remove();
+  while (discs.length < state.nodes.length) discs.push(ring.appendChild(html("button")));
   const kinds = [...new Set(state.nodes.map((node) => node.roles[0].kind))];
   const leaders = new Map(state.logs?.rows.filter((row) => row.leads).map((row) => [row.name, row.role]));
   const taken = state.nodes.flatMap((node, index) =>
-    drawNode(ring, node, centres[index], radius, nthColour(kinds.indexOf(node.roles[0].kind)),
+    drawNode(ring, discs[index], node, centres[index], radius, nthColour(kinds.indexOf(node.roles[0].kind)),
       node.roles.map((role) => leaders.get(role.name)).find(Boolean)));
   const hasMoved = drawnSize !== `${width} ${height}`; // then all messages need new spots
   drawnSize = `${width} ${height}`;
@@ -69,16 +73,17 @@ function place(element, { x, y }) {
 }
 
 /** Draws a node. If the node believes that it leads, `leaderRole` is the protocol's word for that. */
-function drawNode(ring, node, centre, radius, colour, leaderRole) {
-  const disc = html("button", {
-    class: classes("node", colour, leaderRole && "leads", !node.up && "down", node.traitor && "traitor"),
-    title: node.name,
-    "aria-label": `Node ${node.name}`,
-    onclick: () => openNodeMenu(disc, node),
-  }, html("b", {}, node.name), radius > 28 && html("small", {}, node.up ? leaderRole ?? node.roles[0].kind : "down"));
+function drawNode(ring, disc, node, centre, radius, colour, leaderRole) {
+  disc.className = classes("node", colour, leaderRole && "leads", !node.up && "down", node.traitor && "traitor");
+  disc.title = node.name;
+  disc.ariaLabel = `Node ${node.name}`;
+  disc.onclick = () => openNodeMenu(disc, node);
+  disc.replaceChildren(
+    html("b", {}, node.name),
+    radius > 28 ? html("small", {}, node.up ? leaderRole ?? node.roles[0].kind : "down") : "");
   disc.style.width = disc.style.height = `${2 * radius}px`;
-  disc.style.setProperty("--fitting", `${(2.4 * radius) / node.name.length}px`); // a font size for the name
-  ring.append(disc);
+  // A font size at which the name fits inside the border, if a bold character is at most 0.75 em wide.
+  disc.style.setProperty("--fitting", `${(2 * radius - 4) / (0.75 * node.name.length)}px`);
   if (!node.output) return [place(disc, centre)];
   const output = html("span", { class: "output", title: node.output }, node.output);
   ring.append(output);
@@ -133,7 +138,7 @@ function launch(ring, message, hasLabel, centres, taken, duration) {
   })));
   const freeSpot = () => {
     const size = { width: pill.offsetWidth, height: pill.offsetHeight };
-    const isInside = ({ x }) => Math.abs(x - middle.x) + size.width / 2 < middle.x;
+    const isInside = ({ x, y }) => Math.abs(x - middle.x) + size.width / 2 < middle.x && y > size.height / 2;
     return spots.find((spot) => isInside(spot) && !taken.some((box) => overlap(box, { ...spot, ...size })));
   };
   let spot = freeSpot();
