@@ -270,6 +270,8 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         assert page.locator("[data-job]").count() == 0
         expect(page.locator("#health")).to_have_text("Rejected")
         expect(page.locator(".replica .badge")).to_have_text(["rejected"] * 3)
+        expect(page.locator("#alerts")).to_contain_text("quorate token create")
+        assert "quorate up" not in page.inner_text("#alerts")
 
 
 @pytest.mark.parametrize("pattern", ["paint", "paints/*"])

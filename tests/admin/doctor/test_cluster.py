@@ -10,7 +10,7 @@ import pytest
 
 from quorate.admin.doctor.cluster import diagnose
 from quorate.admin.doctor.findings import Finding, FindingCode
-from quorate.store.api.errors import IncompatibleVersion, Unavailable
+from quorate.store.api.errors import IncompatibleVersion, Unauthenticated, Unavailable
 from quorate.store.api.status_report import Report, ScrubStatus
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import status
@@ -252,3 +252,13 @@ def test_a_foreign_replica_is_not_compared_with_the_others(has_leader: bool) -> 
     witness = msgspec.structs.replace(second.report, role=role, foreign=["n3"], disk_free=5 << 20)
     codes = [it.code for it in diagnose([first, ReplicaStatus("b:1", witness), stray])]
     assert codes == [FindingCode.FOREIGN_STORE, *[FindingCode.LOW_DISK_SPACE] * has_leader]
+
+
+def test_a_revoked_token_is_not_mistaken_for_an_outage() -> None:
+    """Two replicas reject the token, and the third is down. Without them, it is an outage."""
+    down = ReplicaStatus("c:1", error=Unavailable("connection refused"))
+    denied = [ReplicaStatus(at, error=Unauthenticated("unknown token")) for at in ("a:1", "b:1")]
+    (found,) = diagnose([*denied, down])
+    assert found.code is FindingCode.AUTHENTICATION_FAILED
+    assert "quorate token create" in found.remedy
+    assert [found.code for found in diagnose([down])] == [FindingCode.UNREACHABLE]

@@ -19,6 +19,7 @@ from quorate.admin.doctor.pbft import diagnose_byzantine
 from quorate.admin.store_admin import admin_of
 from quorate.server.metrics import ReplicaCollector
 from quorate.store.api.auth_tokens import new_token
+from quorate.store.api.errors import Unauthenticated, Unavailable
 from quorate.store.api.pbft import credentials
 from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.config.files import Members, Replica
@@ -174,3 +175,16 @@ def test_a_replica_that_catches_up_is_not_called_faulty() -> None:
 
 def test_the_warning_of_one_replica_is_shown_as_unconfirmed() -> None:
     assert codes_for({"warning": "n1 says: trouble"}, {}).count(FindingCode.REPLICA_WARNING) == 1
+
+
+@pytest.mark.parametrize(("denials", "is_believed"), [(1, False), (2, True)])
+def test_a_token_counts_as_revoked_only_if_a_correct_replica_has_rejected_it(
+    denials: int, is_believed: bool
+) -> None:
+    """One of four replicas may lie. Those that do not reject the token are down."""
+    replicas = {f"n{n}": Replica(f"n{n}:1", f"n{n}:2") for n in range(1, 5)}
+    errors = [Unauthenticated("unknown token")] * denials + [Unavailable("down")] * (4 - denials)
+    statuses = [ReplicaStatus(f"n{n}:2", error=error) for n, error in enumerate(errors, 1)]
+    members = Members(cluster="c", protocol="pbft", replicas=replicas)
+    found = list(diagnose_byzantine(members, statuses, [], {}))
+    assert all("quorate token create" in each.remedy for each in found) == is_believed

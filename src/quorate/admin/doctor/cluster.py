@@ -8,7 +8,7 @@ from quorate.admin.doctor.findings import Finding, FindingCode
 from quorate.admin.doctor.slowness import diagnose_slowness
 from quorate.admin.members.connection_update import listed_members
 from quorate.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
-from quorate.store.api.errors import IncompatibleVersion, TlsError
+from quorate.store.api.errors import IncompatibleVersion, TlsError, Unauthenticated
 from quorate.store.api.status_report import MemberRole, ReplicaRole, Report
 from quorate.store.config.addresses import is_path
 from quorate.store.config.connection_string import ConnectionString
@@ -23,6 +23,10 @@ SALVAGE_ADVICE = (
     "`quorate backup --help`"
 )
 TLS_ADVICE = f"check the connection string; if a certificate has expired, {CERTIFICATE_ADVICE}"
+TOKEN_ADVICE = (
+    "get a new token from an administrator, who runs `quorate token create USER`, and use the "
+    "connection string that it prints"
+)
 MISSING_ADVICE = (
     "start the replica with `quorate serve`, or the program that embeds it; if it is running, "
     "read its log and check for a firewall; if its data is lost, run"
@@ -32,6 +36,15 @@ DIVERGENCE_ADVICE = (
     "others have lost. Stop it, save its data with `quorate backup FILE --survivor DIRECTORY`, and "
     "run `quorate member replace` on its host"
 )
+
+
+def denial_findings(statuses: Sequence[ReplicaStatus]) -> list[Finding]:
+    """Return a finding for each reason for which replicas have rejected the client's login."""
+    errors = (status.error for status in statuses if isinstance(status.error, Unauthenticated))
+    return [
+        Finding(FindingCode.AUTHENTICATION_FAILED, f"the login is rejected: {why}", TOKEN_ADVICE)
+        for why in dict.fromkeys(map(str, errors))
+    ]
 
 
 def diagnose(
@@ -51,6 +64,9 @@ def diagnose(
         return
     # A replica may respond at two addresses, such as localhost and 127.0.0.1.
     reports = [*{(report.cluster, report.node): report for report in reports_in(statuses)}.values()]
+    if not reports and (denials := denial_findings(statuses)):
+        yield from denials
+        return
     if not reports:
         reasons = dict.fromkeys(str(status.error) for status in statuses)
         yield Finding(

@@ -13,6 +13,7 @@ from statistics import median_low
 from quorate.admin.doctor.cluster import (
     MISSING_ADVICE,
     TLS_ADVICE,
+    denial_findings,
     diagnose_each_replica,
     diagnose_versions,
     not_bootstrapped,
@@ -48,6 +49,10 @@ def diagnose_byzantine(
     """
     reports = reports_in(statuses)
     faults_max = members.faults_max
+    # Up to f replicas may reject a valid token, but more than that include a correct one.
+    if not reports and sum(isinstance(it.error, Unauthenticated) for it in statuses) > faults_max:
+        yield from denial_findings(statuses)
+        return
     yield from _stores(reports, faults_max)
     # The other checks would call these replicas faulty or slow, and suggest the wrong remedy.
     excluded = {node for report in reports for node in report.foreign}
