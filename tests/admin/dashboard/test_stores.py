@@ -92,6 +92,20 @@ def test_a_store_in_postgresql_has_a_card_instead_of_replicas(
             expect(page.locator("#health")).to_have_text("Retired")
 
 
+def test_the_header_names_the_namespace_of_a_store_in_postgresql(
+    browser: Browser, postgres_server: Postgres, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Such a store has no users of its own, so the header names nothing else."""
+    monkeypatch.setenv("QUORATE_NAMESPACE", "shop")
+    url = role_url(postgres_server.create_role_database())
+    with Client(url, timeout=HANG_S) as client:
+        client.put("colour", "red")
+        with dashboard(browser, url) as page:
+            expect(page.locator("#health")).to_have_text("Healthy")
+            expect(page.locator("#user")).to_be_visible()
+            expect(page.locator("#user")).to_have_text("Namespace shop", use_inner_text=True)
+
+
 def test_a_byzantine_cluster_is_followed_from_one_address(
     browser: Browser, replicas: Supervisor, tmp_path: Path
 ) -> None:

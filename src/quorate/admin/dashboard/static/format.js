@@ -10,7 +10,8 @@ export const milliseconds = (seconds) => `${THREE_DIGITS.format(seconds * 1000)}
 
 export function bytes(size) {
   const power = Math.min(4, Math.floor(Math.log2(size || 1) / 10));
-  return `${THREE_DIGITS.format(size / 1024 ** power)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
+  const number = size / 1024 ** power; // up to 1,023, which has four digits
+  return `${number < 1000 ? THREE_DIGITS.format(number) : count(number)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
 }
 
 export function duration(seconds) {

@@ -9,17 +9,19 @@ import { badge, code, empty, note, row, table } from "./widgets.js";
 const ROOT = { text: "", quoted: "" };
 
 export class Keys extends Panel {
-  // The place is kept in the browser's history entry, so that it survives a reload.
+  // The place is kept in the browser's history, so that it survives a reload and Back returns to it.
+  #folder = history.state?.folder ?? ROOT; // the one that was opened last
   #prefix = history.state?.prefix ?? ROOT;
   #starts = history.state?.starts ?? []; // the first key of each page up to this one, except page 1
 
   constructor() {
     super("keys", "Keys");
+    addEventListener("popstate", ({ state }) => this.#enter(state ?? { folder: ROOT, prefix: ROOT, starts: [] }));
   }
 
   setUser(user) {
     super.setUser(user);
-    if (!history.state && user.home.text) this.#open(user.home);
+    if (!history.state && user.home.text) this.#open(user.home, "replaceState");
   }
 
   parameters() {
@@ -35,7 +37,7 @@ export class Keys extends Panel {
   }
 
   controls() {
-    const oninput = ({ target: { value } }) => this.#go({ text: value, quoted: encodeURIComponent(value) });
+    const oninput = ({ target: { value } }) => this.#go(typedIn(this.#folder, value), [], "replaceState");
     const field = { type: "search", placeholder: "Prefix", "aria-label": "Prefix", spellcheck: "false" };
     const up = { disabled: !this.#prefix.text, onclick: () => this.#open(parentOf(this.#prefix)) };
     return html(
@@ -75,17 +77,32 @@ export class Keys extends Panel {
     ]);
   }
 
-  #open(prefix) {
-    this.element.querySelector("input").value = prefix.text;
-    this.#go(prefix);
+  #open(folder, how) {
+    this.#folder = folder;
+    this.#go(folder, [], how);
   }
 
-  #go(prefix, starts = []) {
+  #go(prefix, starts, how = "pushState") {
+    const place = { folder: this.#folder, prefix, starts };
+    history[how](place, "");
+    this.#enter(place);
+  }
+
+  #enter({ folder, prefix, starts }) {
+    this.#folder = folder;
     this.#prefix = prefix;
     this.#starts = starts;
-    history.replaceState({ prefix, starts }, "");
-    this.refresh();
+    const field = this.element.querySelector("input");
+    if (field.value !== prefix.text) field.value = prefix.text;
+    this.navigate();
   }
+}
+
+/** Returns the prefix for a typed text. The part that spells `folder` keeps its bytes, which the text shows as escapes. */
+function typedIn(folder, text) {
+  const name = { text: folder.text.replace(/\/$/, ""), quoted: folder.quoted.replace(/(\/|%2F)$/, "") };
+  if (!text.startsWith(name.text)) return typedIn(parentOf(folder), text);
+  return { text, quoted: name.quoted + encodeURIComponent(text.slice(name.text.length)) };
 }
 
 const ESCAPED = "Unprintable characters, and bytes that are not UTF-8, are shown as escapes.";

@@ -22,7 +22,9 @@ export class Locks extends Panel {
 
   content(locks) {
     if (!locks.length) return this.none("locks", "lock", "Try ", code("quorate lock demo -- sleep 60"), ".");
-    return html("ul", { class: "list" }, locks.map((lock) => this.#item(lock)));
+    // A job has a lock for each of its shards, and these would hide the few for which somebody waits.
+    const ordered = locks.toSorted((a, b) => !a.waiters.length - !b.waiters.length);
+    return html("ul", { class: "list" }, ordered.map((lock) => this.#item(lock)));
   }
 
   #item({ name, holders, waiters }) {
@@ -41,7 +43,7 @@ export class Locks extends Panel {
         "ol",
         {},
         holders.map((entry) => contender(entry, badge("holding", "good"))),
-        shown.map((entry) => contender(entry, badge("waiting"))),
+        shown.map((entry) => contender(entry, badge(entry.process.permits === SHARED_PERMITS ? "waiting (shared)" : "waiting"))),
         rest && html("li", {}, rest),
       ),
     );

@@ -17,8 +17,8 @@ const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
   const access = data.admin ? "administrator" : "sees only what its roles allow";
   const who = data.name ? [html("b", {}, data.name), ` · ${access}`] : ["Authentication is off"];
-  const where = data.namespace ? ["Namespace ", html("b", {}, data.namespace), " · "] : [];
-  render($("#user"), [...where, ...who]);
+  const where = data.namespace ? ["Namespace ", html("b", {}, data.namespace)] : [];
+  render($("#user"), where, html("span", { class: "who" }, data.namespace && " · ", who));
   for (const panel of panels) panel.setUser(data);
 });
 

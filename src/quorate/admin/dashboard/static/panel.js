@@ -5,6 +5,7 @@ import { $, html, render } from "./dom.js";
 import { empty, heading } from "./widgets.js";
 
 const INTERVAL_MS = 2000;
+const OBSOLETE_MS = 300; // a prompt response replaces obsolete content without a flicker
 const TOAST_MS = 6000;
 const ACCESS_ERRORS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED: "Not authenticated" };
 
@@ -18,6 +19,7 @@ export class Panel {
   #data;
   #error;
   #wasUsed = false;
+  #obsoleteTimer;
   user = { admin: true };
 
   constructor(view, title) {
@@ -40,6 +42,12 @@ export class Panel {
 
   refresh() {
     return this.poller.refresh();
+  }
+
+  /** Polls for something else than the panel shows, so that the present content must go even in an outage. */
+  navigate() {
+    this.#obsoleteTimer ??= setTimeout(() => this.#show({}), OBSOLETE_MS);
+    return this.refresh();
   }
 
   /** Tells the panel who the user is, so that it can explain what is missing. */
@@ -79,7 +87,9 @@ export class Panel {
 
   #show({ data, error }) {
     // During an outage the last response is still useful. After a rejection it must go.
-    if (!error || error.code in ACCESS_ERRORS) this.#data = data;
+    if (!error || error.code in ACCESS_ERRORS || this.#obsoleteTimer) this.#data = data;
+    clearTimeout(this.#obsoleteTimer);
+    this.#obsoleteTimer = undefined;
     this.#error = error;
     this.draw();
   }
