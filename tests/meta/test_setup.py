@@ -63,6 +63,7 @@ def test_the_site_is_built_without_the_servers_and_packages_of_the_tests(clone: 
     assert re.findall(r"scripts/setup (\w+)", plan) == ["docs"]
     assert "requirements/docs.lock" in set_up(clone, "docs")
     assert "\nplaywright==" not in (ROOT / "requirements/docs.lock").read_text()
+    assert "\nruff==" in (ROOT / "requirements/docs.lock").read_text()  # it wraps the signatures
 
 
 def test_an_older_python_is_told_where_to_get_the_right_one(clone):
