@@ -362,7 +362,7 @@ def test_nodes_that_begin_differently_are_rejected() -> None:
     one_falls = msgspec.structs.replace(ring(2), crashable=frozenset({"m0"}))
     assert "crashable" in refusal(one_falls)
     alone = with_symmetry(
-        build_world("paxos", "colocated", {"nodes": 2, "proposers": 0, "rounds": 1}),
+        build_world("paxos", "colocated", {"nodes": 2, "proposers": 1, "rounds": 1}),
         alike("a1", "a2"),
     )
     assert "World.symmetry" in refusal(alone)
