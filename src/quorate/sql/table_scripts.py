@@ -7,7 +7,6 @@ from quorate.sql import fence
 from quorate.sql.connection import MYSQL_TABLE_OPTIONS
 from quorate.sql.drivers import Dialect
 from quorate.sql.outbox import schema
-from quorate.store.transports.postgres.schema import quoted
 
 TABLES = {
     "fence": (fence.TABLE,),
@@ -38,5 +37,5 @@ def script(features: Iterable[str], dialect: Dialect, roles: Sequence[str]) -> s
 def _grantee(dialect: Dialect, role: str) -> str:
     """Quote a role. In MySQL, it may have a host, as in shop@localhost."""
     if dialect is Dialect.POSTGRESQL:
-        return quoted(role)
+        return '"' + role.replace('"', '""') + '"'
     return "@".join(f"`{part.replace('`', '``')}`" for part in role.rsplit("@", 1))
