@@ -270,6 +270,8 @@ NIGHTLY = {
         campaign("objects.scale"),
         campaign("objects.longevity"),
         campaign("objects.space"),
+        campaign("objects.keys --rate 2 --hours 168"),
+        campaign("objects.keys --rate 40 --hours 24 --exceeds"),
         campaign("objects.deployment 60 SEED"),
     ),
     "seats": Part(

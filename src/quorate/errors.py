@@ -28,6 +28,15 @@ class KeyReused(InvalidValue):
 
 
 @exported_by("quorate")
+class ResultDiscarded(UsageError):
+    """A call with this idempotency key has taken effect, but its result is gone.
+
+    A replicated object discards its oldest results if the store is short of room. The command has
+    not run again. Treat the request as done, and do not repeat it with another key.
+    """
+
+
+@exported_by("quorate")
 class InvalidType(UsageError, TypeError):
     """An argument has the wrong type, or a required argument is missing."""
 

@@ -14,13 +14,15 @@ from support.compatibility.versions import VERSIONS, changes, meaning, recorded
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
 
+UNUSED = {"_Notice"}
+"""Records that nothing reads any longer. `_Notice` only made a client's health warn."""
 RECORDS = {name for name, format in FORMATS.items() if format.parse is msgspec.json.decode}
 
 
 def problems(rows: list[dict[str, Any]]) -> list[str]:
     """How today's code fails to read these frames as they were meant, or to write them again."""
     found = []
-    for row in rows:
+    for row in (it for it in rows if it["format"] not in UNUSED):
         format = FORMATS[row["format"]]
         name = f"{row['format']}: {row['type']}"
         data = bytes.fromhex(row["bytes"])

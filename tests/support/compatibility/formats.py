@@ -25,7 +25,7 @@ from quorate.recipes.jobs.storage.repository import JobRepository
 from quorate.recipes.jobs.storage.state import DueRun, JobState
 from quorate.recipes.locks.fencing.tokens import ShardLayout, storage_name
 from quorate.recipes.locks.lock_queue import SHARED, Holder
-from quorate.recipes.objects.calls import forgetting, idempotency
+from quorate.recipes.objects.calls import idempotency
 from quorate.recipes.objects.commit.transactions import fingerprint
 from quorate.recipes.objects.schema.stored_schema import StoredSchema
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
@@ -183,7 +183,6 @@ _OF_RECIPES = (
     OutboxStatus,
     Repetition,
     shard_locks.ShardNote,
-    forgetting._Notice,
 )
 
 FORMATS = {

@@ -26,6 +26,7 @@ from quorate.recipes.state_machines.log import (
     MachineLog,
     new_id,
 )
+from quorate.recipes.state_machines.snapshot_room import room_for_snapshot
 from quorate.recipes.state_machines.submissions import Submission
 from quorate.store.api.errors import ServiceError, StoreFull, WrongStore
 from quorate.store.api.messages import Reserve
@@ -81,7 +82,8 @@ class Snapshotter:
                     await self._trim_until_due()
                     await asyncio.sleep(random.uniform(0.5, 1) * START_DELAY_S)
                     await self._await_next_attempt()
-                    await self._store_if_due()
+                    if not await self._store_if_due():
+                        await backoff.wait()
                 except QuorateError as error:
                     if waiters.error is None and not self._log.core.closed:
                         self._health.report_error(error, "cannot store a snapshot")
@@ -111,7 +113,7 @@ class Snapshotter:
                 return
             if self._needs_trimming() and self._may_begin():
                 with contextlib.suppress(ServiceError):
-                    await self._store(ends_segment=True, is_trim=True)
+                    await self._store_if_room(ends_segment=True, is_trim=True)
                 self._trimmed_position = self._follower.position
 
     async def store_if_due(self) -> None:
@@ -134,7 +136,7 @@ class Snapshotter:
                 # The keys of the open segment take space even if a snapshot covers them.
                 has_log = self._reclaimable_bytes() or follower.position.offset
                 if follower.manifest is manifest and has_log and self._may_begin():
-                    await self._store(ends_segment=True)
+                    await self._store_if_room(ends_segment=True)
             await follower.catch_up()  # another process may have begun its snapshot first
             await self._await_writer(deadline)
             if follower.manifest is not None:
@@ -225,12 +227,23 @@ class Snapshotter:
                     min(self._next_attempt_at(), deadline),
                 )
 
-    async def _store_if_due(self) -> None:
+    async def _store_if_due(self) -> bool:
+        """Store a snapshot if one is due. Returns False if that must wait for room."""
         async with self._writing:
             if self._follower.pacing.is_paced and self._is_due() and self._may_begin():
                 await self._follower.catch_up()  # another process may have begun the snapshot
-            if self._is_due() and self._may_begin():
-                await self._store()
+            return not (self._is_due() and self._may_begin()) or await self._store_if_room()
+
+    async def _store_if_room(self, *, ends_segment: bool = False, is_trim: bool = False) -> bool:
+        """Call `_store` unless the snapshot must wait for room. Returns whether there was room."""
+        follower = self._follower
+        manifest, checkpoint = follower.manifest, follower.checkpoint
+        freed_bytes = self._garbage_bytes()
+        async with room_for_snapshot(self._log.core, follower.machine, freed_bytes) as has_room:
+            # Another process may have begun a snapshot while this one waited for its turn.
+            if has_room and follower.manifest is manifest and follower.checkpoint is checkpoint:
+                await self._store(ends_segment=ends_segment, is_trim=is_trim)
+        return has_room
 
     async def _store(self, *, ends_segment: bool = False, is_trim: bool = False) -> None:
         """Append a checkpoint, wait until this copy has applied it, and store its snapshot.

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from quorate.store.api.errors import Unsupported
 from quorate.store.api.published_revision import StoreRevision
-from quorate.store.api.results import LOW_SPACE_SHARE
+from quorate.store.api.results import LOW_SPACE_SHARE, Space
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Members
 from quorate.store.config.location import Where
@@ -48,6 +48,13 @@ class Failover(NamedTuple):
     is_renewed: Callable[[int], bool]
 
 
+class KeyUsages(NamedTuple):
+    """Two shares of a quota; `recipes.objects.maintenance.key_limits` says how they are used."""
+
+    short: float
+    exhausted: float
+
+
 class StoreTarget(ABC):
     """One store, and the operations whose implementation depends on its kind.
 
@@ -66,6 +73,8 @@ class StoreTarget(ABC):
         meters_keys: Whether the store knows the size of a range of keys, and says in the result of
             a write when space is low. If not, it only tells its total usage when it is asked.
         low_space_share: Above this share of its quota, clients reclaim space.
+        usable_share: The share of its quota below which the store counts space as free.
+        key_usages: The shares of its quota at which the room for idempotency keys ends.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
         complete_ids: The former ids of the store under which it has certainly lost no write. Known
@@ -83,6 +92,8 @@ class StoreTarget(ABC):
     has_slow_renewals = False
     meters_keys = True
     low_space_share = LOW_SPACE_SHARE
+    usable_share = 1.0
+    key_usages = KeyUsages(short=0.75, exhausted=0.9)
     renewal_validity_s = math.inf
     complete_ids: frozenset[int] = frozenset()
     restart_ids: frozenset[int] = frozenset()
@@ -117,6 +128,11 @@ class StoreTarget(ABC):
     def token_warning(self) -> str:
         """Return when the client's token expires, in words, if that is soon; otherwise ""."""
         return ""
+
+    def quota_bytes_of(self, space: Space) -> float:
+        """Estimate the quota that limits a user. The store tells a user only its room."""
+        free_share = self.usable_share - space.used_share
+        return space.free_bytes / free_share if free_share else space.size_bytes
 
     def published_revision(self) -> StoreRevision | None:
         """Return the store's revision, if it is known without a request. Any thread may ask."""

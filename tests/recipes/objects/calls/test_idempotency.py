@@ -171,7 +171,7 @@ def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
         return idempotency.call_once(
-            runner, 600, workspace, "key", command, Digest((1,)), ("a", 1), {}
+            runner, 600, id, workspace, "key", command, Digest((1,)), ("a", 1), {}
         )
 
     state, definition = Document(), definition_of(Bank)

@@ -19,7 +19,7 @@ from quorate.recipes.objects.commit import turns
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import Request, TransactionPart
-from quorate.recipes.objects.maintenance import reclamation
+from quorate.recipes.objects.maintenance import collector, reclamation
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
 from quorate.recipes.objects.single_transaction import commit_once
 from quorate.recipes.state_machines import appender
@@ -76,7 +76,7 @@ async def test_an_idle_writer_removes_expired_keys_and_abandoned_parts(site: Sit
     await leave_parts(site)
     room = await site.open(Room, idempotency_ttl=5)
     await asyncio.gather(*(room.call_idempotent(str(key), Room.move, "a") for key in range(20)))
-    await asyncio.sleep(2 * reclamation.COLLECTION_INTERVAL_S)
+    await asyncio.sleep(2 * collector.COLLECTION_INTERVAL_S)
     assert await stored_bytes(site) < 2000
     assert not copy_of(room).document.queue
 
@@ -137,7 +137,7 @@ async def test_a_sweep_ends_at_the_timeout_and_the_next_call_continues_it(site: 
 
 @on_site
 async def test_an_idle_writer_removes_abandoned_parts_without_a_transaction(site: Site) -> None:
-    site.patch(reclamation, "COLLECTION_INTERVAL_S", 1)
+    site.patch(collector, "COLLECTION_INTERVAL_S", 1)
     site.patch(turns, "ABANDONED_S", 0)
     await deposit(bank := await site.open())
     await leave_parts(site)
@@ -148,8 +148,8 @@ async def test_an_idle_writer_removes_abandoned_parts_without_a_transaction(site
 
 @on_site
 async def test_a_copy_that_has_stopped_or_is_disconnected_collects_nothing(site: Site) -> None:
-    site.patch(reclamation, "COLLECTION_INTERVAL_S", 1)
-    with spy(reclamation, "_collect_garbage") as collect:
+    site.patch(collector, "COLLECTION_INTERVAL_S", 1)
+    with spy(collector, "collect_garbage") as collect:
         await deposit(stopped := await site.open())
         copy_of(stopped).follower.waiters.fail(quorate.Diverged("stopped"))
         await asyncio.sleep(1)
@@ -550,7 +550,7 @@ async def test_a_call_in_a_full_store_frees_what_a_background_sweep_has_left(sit
     await leave_large_objects(site, "a", 300_000, 2)
     await (sweeps := Sweeps(site)).run(free_bytes=0)
     assert sweeps.loads == 0
-    assert await sweeps._sweeper.reclaim(site.log.core, 5)
+    assert await sweeps._sweeper.reclaim(site.log.core, 5, reclamation.Urgency.FULL_STORE)
 
 
 @on_site
@@ -559,7 +559,7 @@ async def test_the_background_finishes_the_sweep_of_a_call_at_once(site: Site) -
     await make_calls(site, "a")
     await asyncio.sleep(2 * reclamation.DELAY_MIN_S)
     site.intercept_once(ClientCore, "page", delayed(0.3))
-    assert not await sweeps._sweeper.reclaim(site.log.core, 0.2)
+    assert not await sweeps._sweeper.reclaim(site.log.core, 0.2, reclamation.Urgency.FULL_STORE)
     await sweeps.run(0)
     assert sweeps.loads == 1
 

@@ -1,4 +1,4 @@
-"""Idempotency keys with the default retention make way before they raise etcd's alarm."""
+"""Idempotency keys lose their results, or are rejected, before they raise etcd's alarm."""
 
 import asyncio
 import contextlib
@@ -13,29 +13,27 @@ from quorate.client.async_client import core_of
 from quorate.recipes.objects.maintenance import reclamation
 from quorate.recipes.objects.maintenance.sweep_lease import SweepLease
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.recipes.state_machines.snapshotter import Snapshotter
 from quorate.store.api.errors import PermissionDenied
-from quorate.store.api.messages import Put, Revoke
-from quorate.store.etcd.schema import Method
+from quorate.store.api.messages import Revoke
+from quorate.store.etcd.schema import CompactionRequest, Method
 from quorate.store.transports.etcd import space
 from quorate.store.transports.etcd.channel import Channel
-from support.recipes.objects import KillableClient
+from quorate.store.transports.etcd.target import EtcdCluster
+from support.recipes.objects import KillableClient, copy_of
 from support.servers.etcd import Etcd
-from support.waiting import HANG_S, eventually
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.external
 
 QUOTA_BYTES = 12 << 20
 RECEIPT_BYTES = 50_000
+GONE, REJECTED = "the result is gone", "no room"
 
 
 @dataclass
 class Till:
     sales: int = 0
-    stock: str = ""
-
-    @quorate.command
-    def restock(self, size: int) -> None:
-        self.stock = "x" * size
 
     @quorate.command
     def sell(self) -> str:
@@ -54,30 +52,66 @@ class Page:
 
 
 async def sell(till, key):
-    return int(await till.call_idempotent(str(key), Till.sell))
+    """Return the number of the sale, or why there is none."""
+    try:
+        return int(await till.call_idempotent(str(key), Till.sell))
+    except quorate.ResultDiscarded:
+        return GONE
+    except quorate.StoreFull:
+        return REJECTED
 
 
-async def sell_for_hours(url, monkeypatch, calls, *, awaits_problem=False):
-    """Make a call each minute. Returns the results of retries of the first and the last call."""
-    real_time = time.time
-    async with quorate.AsyncClient(url, timeout=HANG_S) as client:
-        till = client.replicated("till", Till)
-        for number in range(1, calls + 1):
-            monkeypatch.setattr(time, "time", lambda skipped_s=60 * number: real_time() + skipped_s)
-            assert await sell(till, number) == number
-            if number % 10 == 0:
-                await client.compact(await client.put("another program", "1"))
-        if awaits_problem:
-            await eventually(lambda: client.health().problems)
-        return await sell(till, 1), await sell(till, calls), client.health().problems
+async def compact(client):
+    """Compact the history, and wait until etcd has done so and shows it in its size.
+
+    etcd responds before it has compacted anything. The tests skip minutes between two calls, so on
+    a busy machine, hours of calls could otherwise pass without any compaction.
+    """
+    revision, clock = await client.put("another program", "1"), asyncio.get_running_loop().time
+    request, deadline = CompactionRequest(revision=revision, physical=True), clock() + HANG_S
+    await core_of(client)._transport._keys.call(Method.COMPACT, request, deadline)
+    await client.put("another program", "2")
 
 
-def test_keys_are_forgotten_before_a_small_etcd_is_full(monkeypatch):
-    """The results of 300 calls take 15 MB, and the quota is 12 MiB."""
-    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
-        first, last, [problem] = asyncio.run(sell_for_hours(etcd.url, monkeypatch, 300))
+async def sell_for_hours(etcd, monkeypatch, minutes, objects=1, **options):
+    """Call all objects at once each minute, and compact the history every five minutes.
+
+    Returns the sales of the first object, the results of retries of its first and its last call,
+    and the problems of the client.
+    """
+    real_time, sales = time.time, []
+    async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+        tills = [client.replicated(f"till {it}", Till, **options) for it in range(objects)]
+        for minute in range(1, minutes + 1):
+            monkeypatch.setattr(time, "time", lambda skipped_s=60 * minute: real_time() + skipped_s)
+            sales.append((await asyncio.gather(*(sell(till, minute) for till in tills)))[0])
+            for till in tills:  # the work of the background, which has had a minute
+                await copy_of(till)._admission.trim_if_short()
+                await copy_of(till)._snapshotter.store_if_due()
+            if minute % 5 == 0:
+                await compact(client)
+        retries = [await sell(tills[0], key) for key in (1, minutes)]
+        return sales, retries, client.health().problems
+
+
+def test_keys_lose_their_results_before_a_small_etcd_is_full(monkeypatch):
+    """The results of 120 calls take 6 MB, and the quota is 5 MiB."""
+    with Etcd(quota_backend_bytes=5 << 20) as etcd:
+        sales, retries, _ = asyncio.run(sell_for_hours(etcd, monkeypatch, 120))
         assert etcd.ctl("alarm", "list") == ""
-    assert (first, last, problem.reason) == (301, 300, quorate.HealthReason.KEYS_FORGOTTEN)
+    assert (sales, retries) == (list(range(1, 121)), [GONE, 120])
+
+
+def test_keys_that_must_keep_their_results_are_rejected_before_the_alarm(monkeypatch):
+    """Eight objects grow at the same rate, so their snapshots are due together. The results of 480
+    calls take 9.6 MB, which is more than 65 % of the quota."""
+    monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 20_000)
+    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+        selling = sell_for_hours(etcd, monkeypatch, 60, objects=8, idempotency_ttl=86_400)
+        sales, retries, [problem] = asyncio.run(selling)
+        assert etcd.ctl("alarm", "list") == ""
+    assert (sales[:20], retries) == (list(range(1, 21)), [1, REJECTED])
+    assert problem.reason is quorate.HealthReason.KEYS_NEAR_QUOTA
     assert "--quota-backend-bytes" in problem.remedy
 
 
@@ -95,70 +129,58 @@ def report_usage(monkeypatch, share):
         meter._size_bytes, meter._quota_bytes = int(share * QUOTA_BYTES), QUOTA_BYTES
 
     monkeypatch.setattr(space.SpaceMeter, "_measure", measure)
-
-
-@pytest.mark.parametrize(("calls", "is_forgotten"), [(35, False), (60, True)])
-def test_the_keys_of_an_object_get_a_fifth_of_the_room(own_etcd, monkeypatch, calls, is_forgotten):
-    """etcd always reports a quarter of its quota as used, so 8.2 MB are free below 90 %. The keys
-    have a fifth of the room at a quarter of that, which is 41 results."""
-    report_usage(monkeypatch, 0.25)
-    selling = sell_for_hours(own_etcd.url, monkeypatch, calls, awaits_problem=is_forgotten)
-    first, last, _ = asyncio.run(selling)
-    assert (first, last) == (calls + 1 if is_forgotten else 1, calls)
-
-
-async def fill_tills(url, calls_by_name, stocks=frozendict()):
-    async with quorate.AsyncClient(url, timeout=HANG_S) as client:
-        for name, calls in calls_by_name.items():
-            async with client.replicated(name, Till) as till:
-                await till.call(Till.restock, stocks.get(name, 0))
-                for number in range(1, calls + 1):
-                    await sell(till, number)
+    monkeypatch.setattr(space.SpaceMeter, "note_write", lambda _meter, _txn: None)
 
 
 @pytest.mark.parametrize(
-    ("calls", "stock_bytes", "is_forgotten"), [(8, 0, False), (30, 0, True), (30, 1_600_000, True)]
+    ("share", "retries"), [(0.3, [1, 2]), (0.5, [GONE, 2]), (0.7, [GONE, REJECTED])]
 )
-def test_all_objects_share_that_fifth(own_etcd, monkeypatch, calls, stock_bytes, is_forgotten):
-    """As above, there is room for 41 results. Each of four busy objects has fewer, and together
-    they have 32 or 120. The key of a quiet object stays. It does not matter whether an object is
-    damaged, or has more other data than keys."""
-    calls_by_name = {"quiet": 1} | {f"busy {number}": calls for number in range(4)}
+def test_the_room_for_keys_ends_sooner_on_etcd(own_etcd, monkeypatch, share, retries):
+    """Room is short from 40 % of the quota, and exhausted from 65 %."""
     real_time = time.time
 
-    async def sweep_and_retry():
+    async def program(key):
         async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
-            core = core_of(client)
-            await core.write(Put(MachineLog(core, "damaged", None)._manifest_key, b"?" * 50_000))
-            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
-            return [
-                [await sell(client.replicated(name, Till), key) for key in (last, 1)]
-                for name, last in calls_by_name.items()
-            ]
+            return await sell(client.replicated("till", Till), key)
 
-    asyncio.run(fill_tills(own_etcd.url, calls_by_name, {"busy 0": stock_bytes}))
-    report_usage(monkeypatch, 0.25)
+    monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
+    asyncio.run(program("old"))
+    report_usage(monkeypatch, share)
     monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
-    quiet, *busy = asyncio.run(sweep_and_retry())
-    assert (quiet, busy) == ([1, 1], 4 * [[calls, calls + 1 if is_forgotten else 1]])
+    new = asyncio.run(program("new"))
+    assert [asyncio.run(program("old")), new] == retries
 
 
-def test_an_interrupted_sweep_does_not_keep_its_limit(own_etcd, monkeypatch):
-    """A sweep finds 32 results where 12 have room, and stops. It continues when 41 have room."""
-    names, real_time = [f"till {number}" for number in range(4)], time.time
+@pytest.mark.parametrize(
+    ("share", "receipt_bytes", "skipped_s", "is_stored"),
+    [
+        pytest.param(0.4, 400_000, 0, True, id="room"),
+        pytest.param(0.48, 400_000, 0, False, id="no-room"),
+        pytest.param(0.6, 10, 0, True, id="mostly-other-data"),
+        pytest.param(0.6, 1_500_000, 1200, True, id="frees-twice-its-size"),
+    ],
+)
+def test_a_snapshot_of_keys_waits_until_it_fits_into_half_of_the_quota(
+    own_etcd, monkeypatch, share, receipt_bytes, skipped_s, is_stored
+):
+    """An object has 200 kB of data. With a result of 400 kB, it is 5 % of the quota. In the last
+    case, a large result has expired beside such a result."""
+    real_time = time.time
 
-    async def sweep_and_retry():
-        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
-            core = core_of(client)
-            report_usage(monkeypatch, 0.71)
-            await reclamation.sweeper_of(core)._step(core, is_full=False)
-            report_usage(monkeypatch, 0.25)
-            await reclamation.sweeper_of(core).sweep_if_due(core, lambda: False)
-            return [await sell(client.replicated(name, Till), 1) for name in names]
+    async def program():
+        async with KillableClient(own_etcd.url, timeout=HANG_S) as client:
+            page = client.replicated("page", Page, idempotency_ttl=600)
+            with monkeypatch.context() as patch:
+                patch.setattr(Snapshotter, "_is_due", lambda _: False)
+                patch.setattr(Snapshotter, "_needs_trimming", lambda _: False)
+                await page.call_idempotent("key", Page.fill, receipt_bytes)
+                if skipped_s:
+                    monkeypatch.setattr(time, "time", lambda: real_time() + skipped_s)
+                    await page.call_idempotent("later", Page.fill, 400_000)
+                report_usage(monkeypatch, share)
+                return await copy_of(page).compact()
 
-    asyncio.run(fill_tills(own_etcd.url, dict.fromkeys(names, 8)))
-    monkeypatch.setattr(time, "time", lambda: real_time() + 1200)
-    assert asyncio.run(sweep_and_retry()) == [1] * 4
+    assert asyncio.run(program()) == is_stored
 
 
 @pytest.mark.parametrize(("receipt_bytes", "is_swept"), [(10, False), (300_000, True)])
@@ -189,36 +211,17 @@ def test_a_sweep_rewrites_an_object_only_if_half_of_it_has_expired(
     assert (len(before.expiries), len(after.expiries)) == (1, 0 if is_swept else 1)
 
 
-def test_a_sweep_reads_only_large_objects_to_add_up_their_keys(own_etcd, monkeypatch):
-    """The first two pages of a listing are too short to show whether an object is small."""
-    key_bytes = mock.AsyncMock(return_value=0)
-
-    async def sweep():
-        async with quorate.AsyncClient(own_etcd.url, timeout=HANG_S) as client:
-            await reclamation.sweeper_of(core_of(client)).sweep_if_due(
-                core_of(client), lambda: False
-            )
-
-    asyncio.run(fill_tills(own_etcd.url, {"z": 1}))
-    monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 10)
-    asyncio.run(fill_tills(own_etcd.url, dict.fromkeys("abcdefgh", 1)))
-    report_usage(monkeypatch, 0.25)
-    monkeypatch.setattr(reclamation, "_key_bytes", key_bytes)
-    asyncio.run(sweep())
-    assert {call.args[0].name for call in key_bytes.call_args_list} - {"a", "b"} == {"z"}
-
-
-def test_keys_stay_in_an_etcd_that_has_room(etcd, monkeypatch):
+def test_keys_stay_in_an_etcd_that_has_room(own_etcd, monkeypatch):
     """The results of 120 calls take 6 MB of the default quota in two hours."""
-    first, last, problems = asyncio.run(sell_for_hours(etcd.url, monkeypatch, 120))
-    assert (first, last, len(problems)) == (1, 120, 0)
+    _, retries, problems = asyncio.run(sell_for_hours(own_etcd, monkeypatch, 120))
+    assert (retries, problems) == ([1, 120], ())
 
 
 async def quota_of(url):
     async with quorate.AsyncClient(url, timeout=HANG_S) as client:
         found = await core_of(client).space()
     assert found.used_share > 0
-    return round(found.free_bytes / (space.USABLE_SHARE - found.used_share), -3)
+    return round(found.free_bytes / (EtcdCluster.usable_share - found.used_share), -3)
 
 
 def test_the_quota_is_found_with_tls_and_by_a_user_who_is_denied_the_status(monkeypatch):
@@ -245,25 +248,6 @@ def test_the_default_quota_is_assumed_if_a_proxy_hides_the_metrics(etcd, monkeyp
     assert asyncio.run(quota_of(etcd.url)) == round(space.DEFAULT_QUOTA_BYTES, -3)
 
 
-def test_a_program_that_has_added_a_key_learns_the_usage_before_it_exits(etcd, monkeypatch):
-    """The status takes half a second, and so arrives after the program's only call has returned."""
-    real_measure, measured = space.SpaceMeter._measure, []
-
-    async def measure_slowly(meter, deadline):
-        await asyncio.sleep(0.5)
-        measured.append(await real_measure(meter, deadline))
-
-    async def program():
-        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
-            till = client.replicated("till", Till)
-            await sell(till, "key")
-
-    monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
-    monkeypatch.setattr(space.SpaceMeter, "_measure", measure_slowly)
-    asyncio.run(program())
-    assert measured
-
-
 def test_one_process_sweeps_at_a_time(etcd, monkeypatch):
     async def acquire_twice():
         async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
@@ -273,10 +257,9 @@ def test_one_process_sweeps_at_a_time(etcd, monkeypatch):
     assert asyncio.run(acquire_twice()) == [True, False]
 
 
-def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monkeypatch):
+def test_programs_that_exit_after_one_call_discard_the_results_of_other_objects(monkeypatch):
     """Each program calls an object of its own, so only a sweep can reach the earlier keys. The
-    results of 130 programs take 26 MB within a day, and the quota is 24 MiB. A sweep writes before
-    it frees anything, so one result must be small beside the last quarter of the quota."""
+    results of 70 programs take 14 MB within a day, and the quota is 12 MiB."""
     real_time = time.time
     monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 200_000)
     monkeypatch.setattr("quorate.client.housekeeping.CLOSE_S_MAX", HANG_S)
@@ -288,10 +271,10 @@ def test_programs_that_exit_after_one_call_forget_the_keys_of_other_objects(monk
             # The lease of the last sweep would have expired in the ten minutes that are skipped.
             await core_of(client).write(Revoke(SweepLease(core_of(client), "")._id))
             till = client.replicated(f"till {number}", Till)
-            await sell(till, "key")
+            assert await sell(till, "key") == 1
 
-    with Etcd(quota_backend_bytes=24 << 20) as etcd:
-        for number in range(130):
+    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+        for number in range(70):
             monkeypatch.setattr(time, "time", lambda skipped=600 * number: real_time() + skipped)
             asyncio.run(program(number))
             etcd.ctl("defrag")  # commits the size of the database, as the skipped minutes would
@@ -312,6 +295,8 @@ def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept, flags
     compacts the history. A snapshot of each would double the usage, so a sweep must stop at 90 %,
     give or take two snapshots, however late etcd commits the size of its database."""
     monkeypatch.setattr(reclamation, "SWEEP_S", HANG_S)
+    monkeypatch.setattr(space, "LAG_S_MAX", HANG_S)
+    monkeypatch.setattr(Snapshotter, "run", mock.AsyncMock())  # which trims a log after seconds
 
     async def sweep():
         async with contextlib.AsyncExitStack() as stack:
@@ -331,4 +316,4 @@ def test_a_sweep_does_not_fill_the_history(monkeypatch, objects, is_swept, flags
         before, after = asyncio.run(sweep())
         assert etcd.ctl("alarm", "list") == ""
     assert (before > 0.5, after > before + 0.01) == (True, is_swept)
-    assert not is_swept or after == pytest.approx(space.USABLE_SHARE, abs=0.035)
+    assert not is_swept or after == pytest.approx(EtcdCluster.usable_share, abs=0.035)

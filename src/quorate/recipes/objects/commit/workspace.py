@@ -68,10 +68,12 @@ class Workspace:
 
     Attributes:
         reads: What has been read of the document.
+        item_bytes: The total size of the items that `set_item` has been given.
     """
 
     def __init__(self, document: Document) -> None:
         self.reads: dict[str, FieldRead] = {}
+        self.item_bytes = 0
         self._document = document
         self._replaced: dict[str, bytes | Table | None] = {}  # bytes are JSON, even of a table
         self._patches: dict[str, _Patch] = {}
@@ -134,6 +136,15 @@ class Workspace:
             if len(read.items) > ITEM_READS_MAX:
                 self._read_whole(name)
         return item
+
+    def peek_items(self, names: list[str], key: str) -> list[bytes]:
+        """Return an item of each of some tables, or b"" where it is absent.
+
+        This may record no read, so the caller must read a field that changes with those tables.
+        """
+        if not all(it.keys().isdisjoint(names) for it in (self._replaced, self._patches)):
+            return [self.item(name, key) or b"" for name in names]
+        return [table.get(key, b"") for table in map(self._document.table, names)]
 
     def length(self, name: str) -> int:
         """Return the number of items in a table."""
@@ -199,6 +210,7 @@ class Workspace:
             items.pop(key, None)
         else:
             items[key] = json
+            self.item_bytes += len(key) + len(json)
 
     def writes(self) -> tuple[dict[str, Write], int]:
         """Return the changes, and by how many bytes they make the document grow."""

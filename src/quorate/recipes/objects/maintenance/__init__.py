@@ -4,7 +4,10 @@ Read `control` first.
 
 | module | duty |
 | --- | --- |
-| `reclamation` | removes expired keys and dead writers, and compacts objects when space is low |
+| `collector` | removes expired keys and dead writers from an object that this process writes |
+| `reclamation` | visits all objects when space is low, and compacts those with `garbage` |
+| `key_limits` | says when idempotency keys lose their results, and when new ones are rejected |
+| `key_trimming`, `key_admission` | carry out those two steps |
 | `sweep_lease` | lets one process at a time reclaim space in the background |
 | `examination` | limits what one object can cost the tools of an operator |
 | `cpu_limit`, `json_preview` | interrupt a long computation; indent the beginning of a document |

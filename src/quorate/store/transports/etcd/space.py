@@ -11,25 +11,27 @@ import re
 import time
 
 from quorate.store.api.errors import PermissionDenied, TlsError
+from quorate.store.api.messages import Put, Txn
 from quorate.store.api.results import Space
 from quorate.store.config.addresses import address
 from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.channel import Channel
 from quorate.store.transports.etcd.member_connection import tls_context
+from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.etcd.url import EtcdUrl
 
 DEFAULT_QUOTA_BYTES = 2 << 30
 LARGE_QUOTA_BYTES = 8 << 30
 """If the quota is unknown, it is taken to be etcd's default. For a database that has outgrown the
 default, it is taken to be the largest that etcd recommends."""
-USABLE_SHARE = 0.9
-"""The rest of the quota does not count as free, because the alarm stops every client of etcd."""
 SMALL_BYTES = 1 << 20
 """For a database up to this size, the quota is not worth a request for the metrics."""
 SIZE_S = 5.0
 QUOTA_S = 600.0
 """For how long the size and the quota are reused, so that many objects cost no more than one."""
+LAG_S_MAX = 5.0
+"""A size that has not changed for this long is taken to include all earlier writes."""
 METRICS_TIMEOUT_S = 2.0
 METRICS_BYTES_MAX = 4 << 20
 
@@ -43,17 +45,30 @@ class SpaceMeter:
         self._lock = asyncio.Lock()
         self._size_bytes = self._quota_bytes = 0
         self._size_read_at = self._quota_read_at = -math.inf
+        self._unreported_bytes = 0  # that this client has put since the size last changed
+        self._counted_since = -math.inf
+
+    def note_write(self, txn: Txn) -> None:
+        """Count the values of a transaction, until etcd's size includes them."""
+        # etcd updates its size only every 100 ms. If the writes in between did not count, a sweep
+        # or a burst of calls would use the same free space many times, and raise etcd's alarm.
+        self._unreported_bytes += sum(len(op.value) for op in txn.success if isinstance(op, Put))
 
     async def read(self, deadline: float, *, may_be_cached: bool) -> Space:
         """Return the room in the whole store. Raises the errors of the store."""
         async with self._lock:
             if not may_be_cached or abs(time.time() - self._size_read_at) > SIZE_S:
+                former_bytes, earlier_bytes = self._size_bytes, self._unreported_bytes
                 await self._measure(deadline)
-                self._size_read_at = time.time()
-        size = self._size_bytes
+                self._size_read_at, now = time.time(), time.monotonic()
+                if self._size_bytes != former_bytes or now > self._counted_since + LAG_S_MAX:
+                    self._unreported_bytes -= earlier_bytes
+                    self._counted_since = now
+        size = self._size_bytes + self._unreported_bytes
         assumed = DEFAULT_QUOTA_BYTES if size <= DEFAULT_QUOTA_BYTES else LARGE_QUOTA_BYTES
         quota = self._quota_bytes or assumed
-        return Space("", size / quota, is_own=True, free_bytes=int(USABLE_SHARE * quota) - size)
+        free_bytes = int(EtcdCluster.usable_share * quota) - size
+        return Space("", size / quota, is_own=True, free_bytes=free_bytes)
 
     async def _measure(self, deadline: float) -> None:
         try:

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from quorate.store.etcd import require_extra
 from quorate.store.health.problems import HealthReason
 from quorate.store.transports.etcd.url import EtcdUrl
-from quorate.store.transports.target import StoreTarget
+from quorate.store.transports.target import KeyUsages, StoreTarget
 from quorate.store.transports.transport import ClientTransport
 
 if TYPE_CHECKING:
@@ -27,9 +27,9 @@ class EtcdCluster(StoreTarget):
     remedies = {  # noqa: RUF012 (the base class declares it read-only)
         HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
         HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
-        HealthReason.KEYS_FORGOTTEN: (
-            "compact etcd's history or raise its --quota-backend-bytes, or pass the "
-            "idempotency_ttl that you need to replicated()"
+        HealthReason.KEYS_NEAR_QUOTA: (
+            "pass a shorter idempotency_ttl to replicated(), compact etcd's history, or raise its "
+            "quota with --quota-backend-bytes"
         ),
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: (
@@ -44,6 +44,8 @@ class EtcdCluster(StoreTarget):
     # etcd has no reserve, and keeps each snapshot in its history. If idempotency keys could take
     # half of the quota, the snapshots that shrink them would raise its alarm.
     low_space_share = 0.2
+    key_usages = KeyUsages(short=0.4, exhausted=0.65)
+    usable_share = 0.9  # the alarm stops every client of etcd
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
