@@ -398,7 +398,7 @@ class Transaction:
         self.recovery = mock.Mock(delay_s=0)
         self.database = mock.Mock()
         self.databases = mock.Mock(known=self._known)
-        services = Services(self.decisions, self.databases, self.recovery)
+        services = Services(self.decisions, self.databases, self.recovery, 3600)
         self.commit = Commit(services, mock.Mock(), key, lambda call, *args: call(*args))
         self.links: list[Any] = [mock.Mock() for _ in writes]
         for index, (link, has_written) in enumerate(zip(self.links, writes, strict=True)):

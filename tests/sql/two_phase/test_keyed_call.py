@@ -47,6 +47,22 @@ def test_only_a_retry_is_skipped(accounts: Accounts, coordinator: Coordinator, p
     assert accounts.moved() == (1, 1)
 
 
+def test_a_key_keeps_the_time_of_the_coordinator_that_has_stored_it(accounts, pay):
+    """Two programs share their databases. A minute later, each deletes what has expired. The key
+    with seven days must survive the program with one second, whose own key must not."""
+    brief = accounts.coordinator(idempotency_ttl=1)
+    pay(20)
+    with brief.transaction(key="brief") as tx:
+        accounts.move(tx)
+    for database in accounts.postgres, accounts.mariadb:
+        database.sql("UPDATE quorate_keys SET created = created - 60")
+    for database in brief._services().databases:
+        assert [database.delete_old_keys(age_s) for age_s in (604_800, 1)] == [True, False]
+    with brief.transaction(key="brief") as tx:
+        accounts.move(tx)
+    assert (pay(20), accounts.moved()) == (None, (3, 3))
+
+
 def test_a_key_compares_all_data_but_what_pydantic_has_filled_in(accounts, pay):
     """One retry has a new id, and one has the saved order. A refund has the same fields."""
     own_id = UUID, pydantic.Field(default_factory=uuid4)

@@ -22,7 +22,7 @@ def replaced_by(replacement: Any) -> Make:
 
 
 def returns(result: Any) -> Make:
-    return replaced_by(lambda *_: result)
+    return replaced_by(lambda *_, **__: result)
 
 
 nothing = returns(None)

@@ -2,12 +2,13 @@
 
 import contextlib
 import enum
+import math
 from collections.abc import Iterator
 from typing import Any
 
 from quorate.sql.connection import wait
 from quorate.sql.drivers import error_code, is_closed
-from quorate.sql.two_phase.databases import NOT_INSTALLED
+from quorate.sql.two_phase.databases import EXPIRY_OFFSET, NOT_INSTALLED
 from quorate.sql.two_phase.dialects import ROLLED_BACK, Timeouts, dialect_of
 from quorate.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.sql.two_phase.ids import TransactionId
@@ -79,13 +80,16 @@ class Branch:
         with self._own_statements():
             return self.dialect.database_id()
 
-    def insert_key(self, *ids: str) -> bool:
+    def insert_key(self, *ids: str, retention_s: float) -> bool:
         """Insert an idempotency key, and any `KeyedCall`. Return False if it is already committed.
 
         If a concurrent transaction has inserted the same key, this waits for it to end, and raises
         KeyLocked if that takes too long.
         """
-        rows = ", ".join(f"('{id}', {self.dialect.now})" for id in ids)
+        expiry = (
+            f"{self.dialect.now} + {EXPIRY_OFFSET + math.ceil(min(retention_s, EXPIRY_OFFSET))}"
+        )
+        rows = ", ".join(f"('{id}', {expiry})" for id in ids)
         try:
             with self._own_statements():
                 self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES {rows}")
