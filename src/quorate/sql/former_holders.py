@@ -300,25 +300,28 @@ async def _end_others_in_mysql(
                 return not is_own and await is_locked(session, rival)
         return False
 
-    sessions = await sql.fetch(f"SELECT id FROM {schema}.processlist")
-    found = [(id, mark) for (id,) in sessions for mark in marks if await is_former(id, mark)]
-    has_ended_any = False
-    for session, mark in found:
+    async def end(session: int, mark: Mark) -> bool:
+        """Return whether the former holder's transaction is gone."""
         # The session's own lock timeout may be shorter than the grace.
-        while time.monotonic() < grace_ends_at and await is_former(session, mark):
+        while time.monotonic() < grace_ends_at:
+            if not await is_former(session, mark):
+                return True
             await sql.execute(f"DO SLEEP({POLL_S})")
         has_proof = is_mariadb or await sql.attempt(_has_none_prepared(sql))
-        if await is_former(session, mark):
-            if not has_proof:
-                break
-            # ProxySQL takes `KILL 7` for its own client 7. It passes an expression on.
-            kill = sql.execute(f"KILL CAST({session:d} AS UNSIGNED)")
-            if (is_killed := await sql.attempt(succeeds(kill, [_MYSQL_NO_SUCH_SESSION]))) is None:
-                continue  # it belongs to another user
-            if is_killed:
-                mark.log_end(session)
-        has_ended_any = True
-    return has_ended_any
+        if not await is_former(session, mark):
+            return True
+        if not has_proof:
+            return False
+        # ProxySQL takes `KILL 7` for its own client 7. It passes an expression on.
+        kill = sql.execute(f"KILL CAST({session:d} AS UNSIGNED)")
+        if await succeeds(kill, [_MYSQL_NO_SUCH_SESSION]):
+            mark.log_end(session)
+        return True
+
+    sessions = await sql.fetch(f"SELECT id FROM {schema}.processlist")
+    found = [(id, mark) for (id,) in sessions for mark in marks if await is_former(id, mark)]
+    results = [await sql.attempt(end(*former)) for former in found]  # some may be other users'
+    return any(results)
 
 
 async def _has_none_prepared(sql: SqlConnection) -> bool:
