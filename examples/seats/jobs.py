@@ -1,6 +1,7 @@
 """The client, and the two jobs that close each hold as its booking says."""
 
 import asyncio
+from contextlib import suppress
 from uuid import UUID
 
 from bookings import book, engine, find_booking, outbox
@@ -16,7 +17,8 @@ flags = client.replicated("flags", Flags)
 @outbox.relay(client, engine)
 async def confirm(message: quorate.sql.OutboxMessage) -> None:
     """Tell the hall of a payment. If the message arrives twice, its id identifies the duplicate."""
-    await hall.call_idempotent(message.id, Hall.confirm, UUID(message.payload))
+    with suppress(quorate.ResultDiscarded):  # a duplicate, if the store is short of room
+        await hall.call_idempotent(message.id, Hall.confirm, UUID(message.payload))
 
 
 @client.sharded("expiry", shards=4)

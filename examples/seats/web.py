@@ -72,6 +72,8 @@ async def reserve(
         raise HTTPException(409, str(error)) from None
     except quorate.KeyReused:
         raise HTTPException(422, "this Idempotency-Key belongs to another order") from None
+    except quorate.ResultDiscarded:
+        raise HTTPException(410, "this order was handled earlier") from None
 
 
 @app.post("/holds/{hold_id}/payment")

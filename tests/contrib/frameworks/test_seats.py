@@ -11,10 +11,13 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
+from unittest import mock
+from uuid import uuid4
 
 import pytest
 
 from campaigns.seats import OLD, Service, bookings_in, check_agreement, send, state_of
+from quorate import ResultDiscarded
 from quorate.testing import shard_run, temporary_store
 from support.frameworks.processes import Project
 from support.meta.source import BLOCK, ROOT
@@ -108,6 +111,21 @@ def test_a_crash_between_two_steps_sells_no_seat_twice_and_holds_none_forever(
             await bookings.engine.dispose()
 
     asyncio.run(run())
+
+
+def test_a_late_duplicate_whose_result_is_gone_is_no_failure(seats: SimpleNamespace) -> None:
+    """In a store that is short of room, the guest gets 410, and the message counts as delivered."""
+    seats.jobs.hall = seats.web.hall = hall = mock.AsyncMock()
+    hall.call_idempotent.side_effect = ResultDiscarded("the result is gone")
+
+    async def scenario() -> None:
+        async with seats.jobs.client:
+            with pytest.raises(seats.web.HTTPException, match="410"):
+                await seats.web.reserve(seats.hall.Order(guest="ada", row=1, count=1), "1")
+            await seats.jobs.confirm(mock.Mock(payload=str(uuid4())))
+
+    asyncio.run(scenario())
+    assert hall.call_idempotent.await_count == 2
 
 
 def test_three_workers_sell_no_seat_twice_and_their_death_loses_none(project: Project) -> None:
