@@ -69,7 +69,7 @@ GUARDS = {
         (JobState, "redefine", forgets_the_old_schedule), "outcome"
     ),
     "an old worker that restarts beside its peers takes nothing back": by_seed(
-        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=4
+        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=32
     ),
     "the old version carries on after a rollback": by_seed(
         (JobVersions, "_is_newest", never_goes_back), "outcome", seed=16

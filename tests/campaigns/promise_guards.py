@@ -109,7 +109,7 @@ GUARDS = {
         (Shard, "_passed_on", replaced_by(lambda self, note: note)), "progress", seed=54
     ),
     "a failing shard counts for its home": by_seed(
-        (shard_plan, "homes", counts_for_its_holder), "calm", seed=22
+        (shard_plan, "homes", counts_for_its_holder), "calm", seed=54
     ),
     "a release that fails everywhere stands down": by_seed(
         (Fallback, "begin", nothing), "progress", seed=103
@@ -124,13 +124,13 @@ GUARDS = {
         (Shard, "_stay", gives_up_its_lock), "progress", seed=27
     ),
     "work starts again after its lock was broken": by_seed(
-        (LeasedKey, "was_revoked", always(False)), "progress", seed=516
+        (LeasedKey, "was_revoked", always(False)), "progress", seed=707
     ),
     "a trigger starts work beside a call that hangs": by_seed(
         (JobVersions, "until_triggered", never), "progress", seed=65
     ),
     "health names a call that hangs": by_seed(
-        (Caller, "_report_if_stuck", skipped), "progress", seed=661
+        (Caller, "_report_if_stuck", skipped), "progress", seed=1669
     ),
     "the doctor names work that does not run": by_seed(
         (doctor, "_CODES", without_idle_work), "progress", seed=65
@@ -203,7 +203,7 @@ GUARDS = {
         (CopyHandle, "loaded", without_jobs), "closing", seed=6
     ),
     "an object loads again after sys.exit": by_seed(
-        (ClientCore, "when_closed", only_of_the_transport), "closing", seed=40
+        (ClientCore, "when_closed", only_of_the_transport), "closing", seed=42
     ),
     "a job may enter its client": by_seed(
         (ClientCore, "kept_open", replaced_by(contextlib.nullcontext)), "closing", seed=6
