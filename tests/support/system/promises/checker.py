@@ -331,7 +331,7 @@ class Checker:
 
         if errors:
             if self._scenario.kind == "scheduled":  # a run gets its record when it has an outcome
-                self._deploy(Worker())
+                self._deploy(Worker(may_hang=False))
             await self._until("errors", complaint)
 
     def _check_closing(self) -> None:

@@ -63,6 +63,7 @@ class Worker:
         module: The module of a scheduled job's function, whose name is the name of the job.
         mode: How the process takes the lock, if the scenario has no job.
         period_s: The interval of a scheduled job.
+        may_hang: Whether the call that "hangs once" may be one of this process.
     """
 
     shards: int = 0
@@ -70,6 +71,7 @@ class Worker:
     module: str = "shop"
     mode: Mode = "exclusive"
     period_s: float = PERIOD_S
+    may_hang: bool = True
 
 
 @dataclass(frozen=True)

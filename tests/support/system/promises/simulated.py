@@ -261,7 +261,7 @@ class _Program:
                     await self._work(call, ticks)
                 if call.run.interrupted:
                     raise self._error(call)
-            case "hangs once" if not stage.has_hung:
+            case "hangs once" if self._worker.may_hang and not stage.has_hung:
                 stage.has_hung = self._has_slow_call = True
                 await self._hang(call)
             case "raises and leaves a task" if stage.is_troubled:

@@ -138,7 +138,7 @@ class _Program:
                 self._work(call, ticks)
                 if call.run.interrupted:
                     raise call.error(self._scenario.oddity)
-            case "hangs once" if self._is_first():
+            case "hangs once" if self._worker.may_hang and self._is_first():
                 self._note("hang", call.id)
                 while True:
                     call.holds()
