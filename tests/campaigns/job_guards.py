@@ -72,7 +72,7 @@ GUARDS = {
         (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=32
     ),
     "the old version carries on after a rollback": by_seed(
-        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=16
+        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=32
     ),
     "a time that is skipped gets a record": by_seed(
         (JobState, "_skip", nothing), "outcome", seed=1
@@ -84,7 +84,7 @@ GUARDS = {
         (DueRun, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
-        (LockHold, "interruption", always(lambda hold: None)), "done", seed=34
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=60
     ),
     "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3
