@@ -24,7 +24,8 @@ from quorate.recipes.jobs.status import RunRecord
 from quorate.recipes.jobs.storage.repository import JobRepository
 from quorate.recipes.jobs.storage.state import DueRun, JobState
 from quorate.recipes.locks.fencing.tokens import ShardLayout, storage_name
-from quorate.recipes.locks.lock_queue import SHARED, Holder
+from quorate.recipes.locks.queue_entries import Holder
+from quorate.recipes.locks.shared_keys import SHARED
 from quorate.recipes.objects.calls import idempotency
 from quorate.recipes.objects.commit.transactions import fingerprint
 from quorate.recipes.objects.schema.stored_schema import StoredSchema

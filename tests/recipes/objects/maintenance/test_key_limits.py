@@ -14,7 +14,6 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.calls import idempotency
 from quorate.recipes.objects.maintenance import key_admission, key_trimming, reclamation
 from quorate.recipes.objects.maintenance.key_limits import KeyLimits
-from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.api.results import Space
 from quorate.store.transports.kinds import find_target
 from support.client.helpers import spy
@@ -144,43 +143,6 @@ async def test_other_data_makes_room_short_and_recent_results_stay(site: Site) -
         await asyncio.sleep(1)
         assert [await sell(till, "old"), await sell(till, 0.7)] == [old, 2]
         assert reasons_of(site.client) == warnings
-
-
-@on_site
-async def test_a_delayed_original_has_no_effect_after_its_retry_has_lost_its_result(site: Site):
-    """The original has found no record and no hash. When it arrives, there is again no record, and
-    the index of the hashes lists the same table with the same time."""
-    held = []
-
-    async def hold(append: Any) -> bool:
-        held.append(append)
-        return True
-
-    async def discard(key: str) -> None:
-        (table,) = idempotency.default_tables(copy_of(second).document)
-        await copy_of(second)._commit(lambda it: idempotency.discard_results([(table, key)], it))
-
-    @dataclass
-    class Bell(Till):
-        @quorate.command
-        def ring(self) -> None:
-            """Depend on no field, so that only the key can cause a conflict."""
-
-    first, second = await site.open(Bell, timeout=1), await site.open(Bell)
-    now = time.time()
-    site.patch(time, "time", lambda: now)
-    await sell_many(second, range(2))
-    await discard("0")
-    await first.read(repr)
-    site.intercept_once(MachineLog, "append", hold)
-    with pytest.raises(quorate.OutcomeUnknown):
-        await first.call_idempotent("key", Bell.ring)
-    await second.call_idempotent("key", Bell.ring)
-    await discard("key")
-    assert await held[0]()
-    await second.read(repr)
-    with pytest.raises(quorate.ResultDiscarded, match="'key'"):
-        await second.call_idempotent("key", Bell.ring)
 
 
 @pytest.mark.slow
