@@ -56,6 +56,17 @@ def allow_collection[T](task: asyncio.Task[T]) -> asyncio.Task[T]:
     return task
 
 
+def is_cancelled_with_caller(task: asyncio.Future[Any]) -> bool:
+    """Return whether both a task and the calling task are being cancelled, as at a loop's end.
+
+    The first task alone does not show that, because an `asyncio.timeout` within it cancels it too.
+    """
+    if not (isinstance(task, asyncio.Task) and task.cancelling()):
+        return False
+    caller = asyncio.current_task()
+    return caller is not None and caller.cancelling() > 0
+
+
 def give_up_on(task: asyncio.Task[Any]) -> None:
     """Cancel a task that runs the user's code, which may ignore that and never end."""
     _given_up.add(allow_collection(task))

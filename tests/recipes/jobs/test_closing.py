@@ -6,6 +6,7 @@ import gc
 import threading
 from dataclasses import dataclass
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -291,6 +292,15 @@ async def test_a_cleanup_can_use_an_object_after_all_tasks_were_cancelled(
         await world.host("a").run(cancel_all)
         await asyncio.sleep(5)
         assert (reports, await AsyncClient(store.where).locks()) == ([1, 2], [])
+
+
+@simulate(seeds=1)
+async def test_a_timeout_within_the_connection_is_not_taken_for_an_exit(world: World) -> None:
+    """`asyncio.timeout` cancels its task, and takes that back in the next iteration."""
+    core = core_of(new_client(world))
+    connection = core.when_closed()
+    with mock.patch.object(type(connection), "cancelling", lambda task: int(task is connection)):
+        assert core.when_closed() is connection
 
 
 EXITING = """

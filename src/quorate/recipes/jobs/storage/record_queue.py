@@ -32,14 +32,13 @@ class RecordQueue:
         self._start_writer()
 
     def _start_writer(self) -> None:
-        # After `sys.exit`, `asyncio.run` cancels the writer with all other tasks.
-        if self._writer is None or self._writer.done() or self._writer.cancelling():
+        if self._writer is None or self._writer.done():
             self._writer = asyncio.create_task(self._write_with_retries())
 
     async def flush(self) -> None:
         """Write the remaining records without delay. A cancellation abandons them."""
         self._is_urgent.set()
-        if self._batch or self._waiting:
+        if self._batch or self._waiting:  # after `sys.exit`, the writer has been cancelled
             self._start_writer()
         if self._writer is not None:
             await self._writer
