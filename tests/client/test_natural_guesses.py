@@ -284,11 +284,12 @@ async def test_a_read_through_the_client_loses_no_update(world: World) -> None:
             t.put("account/a", balance + 1)
 
         for read in by_get, by_range, by_txn, by_count:
-            for key, balances in ("account/a", [0, 50]), ("account/b", [0]):
+            beside = [0, 50] if read in (by_range, by_count) else [0]  # only these cover account/b
+            for key, balances in ("account/a", [0, 50]), ("account/b", beside):
                 attempts: list[int] = []
                 await client.delete_range(prefix="account/")
                 await deposit(read, [key])
-                assert attempts == balances, read  # a key that is not used causes no retry
+                assert attempts == balances, read
 
         @client.atomic
         async def bypass(t: Any) -> None:
