@@ -301,3 +301,22 @@ async def test_the_doctor_names_a_job_that_waits_for_a_script_but_not_a_short_wa
         examination = asyncio.create_task(doctor(workers.operator))
         await asyncio.sleep(1)
     assert await examination == []
+
+
+@simulate(seeds=1)
+async def test_the_doctor_names_a_failing_job_whose_lock_is_always_held_by_on_failure(
+    world: World,
+) -> None:
+    """Each callback takes 2 s, so the doctor's two looks, 3 s apart, find different holders."""
+
+    async def alert(*_: object) -> None:
+        await asyncio.sleep(2)
+
+    async def fail(host: str) -> None:
+        raise OSError("no disk")
+
+    workers = Workers(world)
+    workers.work = fail
+    workers.start("a", jobs=[JOB], period_s=1, attempts=1, on_failure=alert)
+    await asyncio.sleep(10)
+    assert await doctor(workers.operator) == [FindingCode.JOB_FAILING]
