@@ -212,7 +212,7 @@ class _Observer:
             is_unused=failover is not None and failover.is_pending,
         )
 
-    def _observation(self, facts: Facts, **fields: object) -> Observation:
+    def _observation(self, facts: Facts, **fields: Any) -> Observation:
         state, definition = self._state, self._state.definition
         common: dict[str, Any] = {
             "name": state.name,
