@@ -51,5 +51,7 @@ def open_trace(path: Path, imports: Sequence[str] = ()) -> tuple[World, Trace]:
     if header.protocol.endswith(".py"):
         header = msgspec.structs.replace(header, protocol=allowed_file(header.protocol, imports))
     world = world_of(header)
-    trace = read_trace(path, messages_of(world.processes))
+    # A traitor has no handlers, but it receives the messages of the role that it replaces.
+    loyal = build_world(header.protocol, header.world, header.settings, header.mutant)
+    trace = read_trace(path, messages_of((*world.processes, *loyal.processes)))
     return world, msgspec.structs.replace(trace, header=header)

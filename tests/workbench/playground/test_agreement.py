@@ -166,6 +166,14 @@ def test_a_copy_of_a_lie_can_arrive_while_the_traitor_is_down() -> None:
 
 
 @pytest.mark.slow
+def test_a_trace_opens_although_only_a_traitor_receives_one_kind_of_message(tmp_path: Path) -> None:
+    """The only client of this mutant's world is a traitor, and the replicas reply to it."""
+    trace = trace_of(find_mutant("pbft_normal_case", "accepts_a_request_twice"))
+    trace.write(tmp_path / "t.json")
+    assert page_of(open_trace(tmp_path / "t.json")[1])["explanations"]
+
+
+@pytest.mark.slow
 def test_a_simulation_with_a_fault_that_the_user_has_forced_keeps_its_warning() -> None:
     task = Task(protocol="signed_generals", fault_settings={"drop": 1.0}, steps_max=200)
     assert page_of(task.traced(0)[1])["broken_assumptions"] == ["no message is lost"]
