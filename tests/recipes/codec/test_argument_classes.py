@@ -88,6 +88,14 @@ def test_a_new_row_of_sqlalchemy_counts_by_its_data(make):
     assert not is_retry(make(5), make(500))
 
 
+def test_the_result_of_a_query_is_no_resource_and_is_not_consumed(engine):
+    with engine.connect() as connection:
+        one, other = (connection.execute(sqlalchemy.select(cents)) for cents in (5, 500))
+        assert not is_retry(one, other)
+        assert not is_retry(one.scalars(), other.scalars())
+        assert one.scalar_one() == 5
+
+
 def test_sessions_and_web_requests_hold_no_data(engine):
     """A retry has its own session, and comes from another port."""
     request = Request({"type": "http", "client": ("127.0.0.1", 40_000)})
@@ -132,7 +140,13 @@ Account.objects.update(cents=500)
 assert is_retry(first, SimpleLazyObject(lambda: Account.objects.get(pk=first.pk)))
 assert not is_retry(first, other)
 
+def copied(cents):  # a row also has no primary key after its `delete`
+    row = Account.objects.get(pk=first.pk)
+    row.pk, row.cents = None, cents
+    return row
+
 for make in (
+    copied,
     lambda cents: Account(cents=cents, parent=first),
     lambda cents: Account(parent=Account(cents=cents)),
     lambda cents: Account.objects.filter(cents=cents),

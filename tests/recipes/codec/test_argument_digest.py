@@ -17,8 +17,9 @@ import sys
 import tempfile
 import threading
 import time
+import zipfile
 from collections import OrderedDict, UserDict, deque
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta, timezone
 from decimal import Decimal
 from fractions import Fraction
 from pathlib import PurePosixPath
@@ -90,6 +91,14 @@ def with_attributes(value, **attributes):
     return value
 
 
+def noon_in(zone):
+    return NOON.replace(tzinfo=ZoneInfo(zone)).timetz()
+
+
+def cst(hours):
+    return timezone(timedelta(hours=hours), "CST")  # the name is used in Chicago and in China
+
+
 def adder(amount):
     return lambda balance: balance + amount
 
@@ -112,6 +121,8 @@ def adder(amount):
         (NOON, NOON, NOON - datetime.fromtimestamp(0, UTC)),
         (timedelta(days=1), timedelta(hours=24), timedelta(hours=25)),
         (ZoneInfo("Asia/Tokyo"), ZoneInfo("Asia/Tokyo"), ZoneInfo("Europe/Paris")),
+        (noon_in("Asia/Tokyo"), noon_in("Asia/Tokyo"), noon_in("Europe/Paris")),
+        (cst(8), timezone(timedelta(hours=8)), cst(-6)),
         (UUID(int=1), UUID(int=1), UUID(int=2)),
         (PurePosixPath("a"), PurePosixPath("a"), "a"),
         (Order("ada"), LaterOrder("ada"), LaterOrder("ada", notes=["aisle"])),
@@ -261,6 +272,30 @@ def test_a_filled_value_counts_if_it_can_be_changed_in_place(factory, change):
     assert not is_retry(tea, cake)
 
 
+def test_a_value_that_a_frozen_model_has_assigned_counts():
+    """pydantic says that `cents` was not set, but it would have filled in nothing other than 0."""
+
+    class Price(pydantic.BaseModel, frozen=True):
+        cents: int = 0
+
+        def __init__(self, euros):
+            super().__init__()
+            object.__setattr__(self, "cents", 100 * euros)
+
+    assert is_retry(Price(5), Price(5))
+    assert not is_retry(Price(5), Price(500))
+
+
+@pytest.mark.parametrize("of_field", [True, None], ids=["the field", "the model"])
+def test_an_id_that_pydantic_has_made_by_validating_a_default_does_not_count(of_field):
+    class Order(pydantic.BaseModel, validate_default=not of_field):
+        id: UUID | None = pydantic.Field(None, validate_default=of_field)
+        make_id = pydantic.field_validator("id")(lambda id: id or uuid4())
+
+    assert Order().id != Order().id
+    assert is_retry(Order(), Order())
+
+
 def test_the_extra_fields_and_private_attributes_of_a_model_count():
     class Form(pydantic.BaseModel, extra="allow"):
         cents: int = pydantic.Field(0, alias="Cents")
@@ -346,6 +381,14 @@ def test_data_that_cannot_be_read_is_never_taken_for_a_retry(tmp_path):
         assert file.read() == "tea"
     with tempfile.NamedTemporaryFile(dir=tmp_path) as wrapper:
         assert not is_retry(wrapper, wrapper)
+
+
+def test_an_archive_is_no_resource():
+    """It is a context manager that `pickle` cannot save, like a connection, but it holds data."""
+    with zipfile.ZipFile(io.BytesIO(), "w") as one, zipfile.ZipFile(io.BytesIO(), "w") as other:
+        one.writestr("refund", "5")
+        other.writestr("refund", "500")
+        assert not is_retry(one, other)
 
 
 def test_a_default_that_cannot_be_read_does_not_reject_a_retry():

@@ -35,6 +35,11 @@ _CONTEXTS = frozenset({
     "pika.Method", "quorate.RunContext", "unittest.NonCallableMock",
 })  # fmt: skip
 """The web requests, sessions and other contexts of a call, by their packages and base classes."""
+_DATA_MANAGERS = frozenset({
+    "aiohttp.ClientResponse", "shelve.Shelf", "sqlalchemy.FilterResult", "sqlalchemy.Result",
+    "tarfile.TarFile", "zipfile.ZipFile",
+})  # fmt: skip
+"""The context managers that hold data, and would otherwise be taken for connections."""
 _PRINTABLE_PACKAGES = frozenset({"datetime", "ipaddress", "pathlib", "uuid"})
 """The packages whose values are defined by their `str`."""
 _STANDARD_PACKAGES = {"builtins", "collections", "decimal", "fractions", "numpy"}
@@ -48,7 +53,7 @@ class ArgumentClass:
         name: The name without the module, which is `__main__` in one process and not in another.
         bases: The package and the name of the class, and of each of its base classes.
         is_context: Whether the class is known to hold no data.
-        is_manager: Whether it is a context manager.
+        is_manager: Whether it is a context manager that is not known to hold data.
         is_standard: Whether its name does not count, so that 5 equals `Decimal(5)`.
         printable: The base class whose `str` defines an instance, if there is one.
         has_fields: Whether the attributes of an instance are all of its data.
@@ -63,6 +68,7 @@ class ArgumentClass:
         self.bases = {f"{_package(base)}.{base.__name__}" for base in cls.__mro__}
         self.is_context = not self.bases.isdisjoint(_CONTEXTS)
         self.is_manager = hasattr(cls, "__enter__") or hasattr(cls, "__aenter__")
+        self.is_manager &= self.bases.isdisjoint(_DATA_MANAGERS)
         self.is_standard = _package(cls) in _STANDARD_PACKAGES and not is_record(cls)
         printable = (base for base in cls.__mro__ if _package(base) in _PRINTABLE_PACKAGES)
         self.printable = next(printable, None)
@@ -70,6 +76,7 @@ class ArgumentClass:
         self._is_mapped = hasattr(cls, "_sa_class_manager")
         self.has_fields = is_record(cls) or self._is_mapped or "django.Model" in self.bases
         self._is_model = is_pydantic_model(cls)
+        self._fillable = _fillable_fields(cls) if self._is_model else set()
         self._slots = [
             name
             for base in cls.__mro__
@@ -108,7 +115,7 @@ class ArgumentClass:
 
     def is_filled(self, value: Any, name: str, part: object) -> bool:
         """Check whether pydantic has filled in a field, and nobody can have changed it since."""
-        if not self._is_model or name in value.model_fields_set or name not in self.defaults:
+        if name not in self._fillable or name in value.model_fields_set:
             return False
         # After `order.items.append("tea")`, pydantic still says that `items` was not set.
         try:
@@ -127,13 +134,27 @@ class ArgumentClass:
             return value._sa_instance_state.identity
         if "django.QuerySet" in self.bases:
             return value.query.sql_with_params()
-        return [value.pk] if "django.Model" in self.bases and not value._state.adding else None
+        # A row that was deleted, or copied with `row.pk = None`, has no key that tells it apart.
+        if "django.Model" in self.bases and not value._state.adding and value.pk is not None:
+            return [value.pk]
+        return None
 
 
 @functools.lru_cache(maxsize=1024)
 def argument_class(cls: type) -> ArgumentClass:
     """Return what a class declares."""
     return ArgumentClass(real_class(cls))
+
+
+def _fillable_fields(model: Any) -> set[str]:
+    """Return the fields for which pydantic can make a value, with a factory or a validator."""
+    # Any other field that differs from its default was assigned, even if pydantic has not noticed.
+    validates = model.model_config.get("validate_default")
+    return {
+        name
+        for name, info in model.model_fields.items()
+        if info.default_factory or info.validate_default or validates
+    }
 
 
 def _package(cls: type) -> str:

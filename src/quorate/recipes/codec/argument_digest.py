@@ -15,7 +15,7 @@ import numbers
 import os
 from collections import deque
 from collections.abc import Collection, Iterable, Iterator, MappingView
-from datetime import UTC, datetime
+from datetime import UTC, datetime, time, timezone
 from decimal import Decimal
 from types import FunctionType, MappingProxyType, ModuleType
 from typing import Any, NamedTuple
@@ -207,6 +207,11 @@ def _scalar(value: Any, kind: ArgumentClass) -> str | None:
         return f"b'{hashlib.blake2b(bytes(value)).hexdigest()}'"
     if isinstance(value, datetime) and value.utcoffset() is not None:
         return f"instant'{value - datetime.fromtimestamp(0, UTC)}'"
+    # The `str` of these two lacks the offset or the zone.
+    if isinstance(value, timezone):
+        return f"offset'{value.utcoffset(None)}'"
+    if isinstance(value, time) and value.tzinfo is not None and value.utcoffset() is None:
+        return f"time'{value}'{str(value.tzinfo)!a}"
     if kind.printable:
         return f"{kind.printable.__module__.partition('.')[0]}{kind.printable.__str__(value)!a}"
     if isinstance(value, Decimal) and value and abs(value.adjusted()) > 400:
