@@ -45,7 +45,9 @@ async def submit(
         raise HTTPException(409, str(error)) from None
     except quorate.KeyReused:
         raise HTTPException(422, "this key belongs to another task; use a new key") from None
-    except quorate.Unavailable, quorate.OutcomeUnknown:
+    except quorate.ResultDiscarded:
+        raise HTTPException(410, "this task was added earlier; do not submit it again") from None
+    except quorate.Unavailable, quorate.OutcomeUnknown, quorate.Overloaded, quorate.StoreFull:
         raise HTTPException(503, "not confirmed; repeat the request with the same key") from None
 
 

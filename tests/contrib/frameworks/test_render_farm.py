@@ -1,5 +1,6 @@
 """The example of a render farm, and its tutorial."""
 
+import asyncio
 import contextlib
 import cProfile
 import importlib
@@ -14,11 +15,13 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest import mock
 from urllib.error import HTTPError
 
 import pytest
 
-from quorate import AsyncClient, Client, LocalCluster
+from quorate import AsyncClient, Client, LocalCluster, ResultDiscarded, StoreFull
+from quorate.testing import temporary_store
 from support.frameworks.processes import Project, request
 from support.meta.source import ROOT
 from support.servers.ports import free_port
@@ -203,6 +206,22 @@ def test_the_web_service_applies_the_quota_and_the_rate_limit(project: Project) 
     assert submit("alan", "again") == 422
     assert json.loads(request(port, "GET", f"/tasks/{id}"))["user"] == "grace"
     server.stop()
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("farm")
+@pytest.mark.parametrize(("error", "status"), [(ResultDiscarded, 410), (StoreFull, 503)])
+def test_the_web_service_responds_if_keys_are_short_of_room(
+    error: type[Exception], status: int
+) -> None:
+    """After status 500, a client could not tell whether its task has been added."""
+    with temporary_store():
+        service: Any = importlib.import_module("service")
+    del sys.modules["service"]
+    service.client, service.board = mock.AsyncMock(), mock.AsyncMock()
+    service.board.call_idempotent.side_effect = error("no room")
+    with pytest.raises(service.HTTPException, match=str(status)):
+        asyncio.run(service.submit("ada", "teapot", "1"))
 
 
 @pytest.mark.slow
