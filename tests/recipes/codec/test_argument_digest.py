@@ -115,7 +115,7 @@ def adder(amount):
         (["a,b"], ["a,b"], ["a", "b"]),
         ({0, 8}, {8, 0}, {8}),
         (set(), frozenset(), {}),
-        ({"a": 1, "b": 2}, OrderedDict(b=2, a=1), {"a": 2, "b": 1}),
+        ({"a": 1, "b": 2}, {"b": 2, "a": 1}, {"a": 2, "b": 1}),
         ({"a": 1}.values(), [1], {"a": 2}.values()),
         (NOON, NOON.astimezone(ZoneInfo("Asia/Tokyo")), NOON.replace(tzinfo=None)),
         (NOON, NOON, NOON - datetime.fromtimestamp(0, UTC)),
@@ -332,7 +332,7 @@ class Manager(SimpleNamespace):
 
 
 def test_a_resource_holds_no_data():
-    """Each retry has its own. The last two stand for a pool and a unit of work, with a counter."""
+    """Each retry has its own."""
     logger = logging.getLogger("shop")
     with socket.socket() as channel:
         database = sqlite3.connect(":memory:")
@@ -343,8 +343,9 @@ def test_a_resource_holds_no_data():
             threading.Lock,
             mock.MagicMock,
             lambda: logging.LoggerAdapter(logger, {"request": uuid4()}),
-            lambda: Manager(id=uuid4(), lock=threading.Lock()),
-            lambda: Manager(id=uuid4(), log=logging.LoggerAdapter(logger)),
+            threading.RLock,
+            lambda: quorate.AsyncClient("127.0.0.1:1"),
+            lambda: quorate.AsyncClient("127.0.0.1:1").lock("seats"),
         ):
             assert is_retry([make(), 5], [make(), 5])
             assert is_retry([make(), 5], [None, 5])
@@ -352,13 +353,17 @@ def test_a_resource_holds_no_data():
 
 
 def test_data_counts_beside_a_resource_and_in_a_context_manager():
-    """Neither a lock nor `__enter__` alone shows that an object holds no data."""
-    for make in lambda cents: Payment(cents, threading.Lock()), lambda cents: Manager(cents=cents):
+    """Neither a lock nor `__enter__` shows that an object holds no data, nor do both together."""
+    for make in (
+        lambda cents: Payment(cents, threading.Lock()),
+        lambda cents: Manager(cents=cents),
+        lambda cents: Manager(cents=cents, lock=threading.Lock()),
+    ):
         assert is_retry(make(5), make(5))
         assert not is_retry(make(5), make(500))
 
 
-def test_data_counts_although_a_resource_refers_to_it_too():
+def test_data_counts_although_a_unit_of_work_refers_to_it_too():
     """The unit of work has the payment before its lock, and the payment refers to itself."""
 
     def arguments(euros):
@@ -381,6 +386,13 @@ def test_data_that_cannot_be_read_is_never_taken_for_a_retry(tmp_path):
         assert file.read() == "tea"
     with tempfile.NamedTemporaryFile(dir=tmp_path) as wrapper:
         assert not is_retry(wrapper, wrapper)
+
+
+def test_the_order_of_an_ordered_dict_counts():
+    """These are two routes, and Python calls them unequal too."""
+    stops = [("Oslo", 1), ("Rome", 2)]
+    assert is_retry(OrderedDict(stops), OrderedDict(stops))
+    assert not is_retry(OrderedDict(stops), OrderedDict(stops[::-1]))
 
 
 def test_an_archive_is_no_resource():

@@ -8,7 +8,7 @@ import dataclasses
 import json
 import random
 import sys
-from collections import OrderedDict, deque
+from collections import deque
 from datetime import UTC, date, datetime, timedelta, timezone
 from decimal import Decimal
 from fractions import Fraction
@@ -124,7 +124,7 @@ def build(description: Description, rng: random.Random) -> Any:
             )
         case "dict":
             items = [(build(key, rng), build(it, rng)) for key, it in rng.sample(data, len(data))]
-            return rng.choice([dict, OrderedDict, frozendict])(items)
+            return rng.choice([dict, frozendict])(items)
         case _:
             fields = {"a": build(data[0], rng), "b": build(data[1], rng)}
             if data[1] == _DEFAULT and rng.random() < 0.5:

@@ -26,20 +26,31 @@ _CONTEXTS = frozenset({
     "aiohttp.BaseRequest", "django.HttpRequest", "falcon.Request", "litestar.ASGIConnection",
     "rest_framework.Request", "sanic.Request", "starlette.HTTPConnection",
     "tornado.HTTPServerRequest", "werkzeug.Request",
-    "asyncpg.Connection", "asyncpg.PoolConnectionProxy", "django.BaseDatabaseWrapper",
-    "django.ConnectionProxy", "requests.Session",
-    "sqlalchemy.AsyncEngine", "sqlalchemy.AsyncSession", "sqlalchemy.async_scoped_session",
+    "aiomysql.Cursor", "aiomysql.Pool", "aiosqlite.Cursor", "asyncpg.Connection", "asyncpg.Pool",
+    "asyncpg.PoolConnectionProxy", "django.BaseDatabaseWrapper", "django.ConnectionProxy",
+    "django.CursorWrapper", "psycopg.BaseCursor", "psycopg_pool.BasePool", "pymysql.Cursor",
+    "sqlite3.Cursor",
+    "sqlalchemy.AsyncConnection", "sqlalchemy.AsyncEngine", "sqlalchemy.AsyncSession",
+    "sqlalchemy.async_scoped_session", "sqlalchemy.async_sessionmaker", "sqlalchemy.Connection",
     "sqlalchemy.Engine", "sqlalchemy.Session", "sqlalchemy.scoped_session",
-    "sqlalchemy.sessionmaker", "sqlalchemy.async_sessionmaker",
-    "awslambdaric.LambdaContext", "celery.Task", "logging.LoggerAdapter", "pika.Channel",
-    "pika.Method", "quorate.RunContext", "unittest.NonCallableMock",
+    "sqlalchemy.sessionmaker",
+    "aiohttp.ClientSession", "httpx.BaseClient", "httpx2.BaseClient", "pika.BlockingChannel",
+    "pika.BlockingConnection", "pika.Channel", "pika.Method", "pymongo.MongoClient", "redis.Redis",
+    "requests.Session", "socket.socket",
+    "_thread.lock", "_thread.RLock", "asyncio.Lock", "asyncio.Semaphore", "concurrent.Executor",
+    "threading.Condition", "threading.Semaphore",
+    "quorate.AsyncClient", "quorate.AsyncReplicated", "quorate.BaseLock", "quorate.Client",
+    "quorate.Coordinator", "quorate.Replicated", "quorate.RunContext",
+    "awslambdaric.LambdaContext", "celery.Task", "logging.LoggerAdapter",
+    "unittest.NonCallableMock",
 })  # fmt: skip
-"""The web requests, sessions and other contexts of a call, by their packages and base classes."""
-_DATA_MANAGERS = frozenset({
-    "aiohttp.ClientResponse", "shelve.Shelf", "sqlalchemy.FilterResult", "sqlalchemy.Result",
-    "tarfile.TarFile", "zipfile.ZipFile",
-})  # fmt: skip
-"""The context managers that hold data, and would otherwise be taken for connections."""
+"""The web requests, sessions and other contexts of a call, by their packages and base classes.
+
+No shape shows that an object holds no data: a context manager with a lock may be a unit of work, or
+a refund with its amount. So any other class counts.
+"""
+_CONNECTION_METHODS = "cursor", "commit", "rollback"
+"""The methods by which PEP 249 defines a connection to a database."""
 _PRINTABLE_PACKAGES = frozenset({"datetime", "ipaddress", "pathlib", "uuid"})
 """The packages whose values are defined by their `str`."""
 _STANDARD_PACKAGES = {"builtins", "collections", "decimal", "fractions", "numpy"}
@@ -53,7 +64,6 @@ class ArgumentClass:
         name: The name without the module, which is `__main__` in one process and not in another.
         bases: The package and the name of the class, and of each of its base classes.
         is_context: Whether the class is known to hold no data.
-        is_manager: Whether it is a context manager that is not known to hold data.
         is_standard: Whether its name does not count, so that 5 equals `Decimal(5)`.
         printable: The base class whose `str` defines an instance, if there is one.
         has_fields: Whether the attributes of an instance are all of its data.
@@ -67,8 +77,7 @@ class ArgumentClass:
         self.name = f"{scope}.{stable_name(cls)}".lstrip(".")
         self.bases = {f"{_package(base)}.{base.__name__}" for base in cls.__mro__}
         self.is_context = not self.bases.isdisjoint(_CONTEXTS)
-        self.is_manager = hasattr(cls, "__enter__") or hasattr(cls, "__aenter__")
-        self.is_manager &= self.bases.isdisjoint(_DATA_MANAGERS)
+        self.is_context |= all(callable(getattr(cls, it, None)) for it in _CONNECTION_METHODS)
         self.is_standard = _package(cls) in _STANDARD_PACKAGES and not is_record(cls)
         printable = (base for base in cls.__mro__ if _package(base) in _PRINTABLE_PACKAGES)
         self.printable = next(printable, None)

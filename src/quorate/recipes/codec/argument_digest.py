@@ -13,7 +13,7 @@ import hashlib
 import inspect
 import numbers
 import os
-from collections import deque
+from collections import OrderedDict, deque
 from collections.abc import Collection, Iterable, Iterator, MappingView
 from datetime import UTC, datetime, time, timezone
 from decimal import Decimal
@@ -86,13 +86,12 @@ class _Writer:
 
     Args:
         with_filled: Whether to include the values that pydantic has filled in.
-        is_probe: Whether to raise at a resource, instead of leaving it out.
     """
 
-    def __init__(self, *, with_filled: bool = False, is_probe: bool = False) -> None:
+    def __init__(self, *, with_filled: bool = False) -> None:
         self.has_filled = False
         self.suspects: dict[str, None] = {}
-        self._with_filled, self._is_probe = with_filled, is_probe
+        self._with_filled = with_filled
         self._numbers: dict[int, tuple[int, object]] = {}
         self._references = 0
 
@@ -128,8 +127,6 @@ class _Writer:
 
     def _compound(self, value: Any, kind: ArgumentClass) -> str:
         if kind.is_context:
-            if self._is_probe:
-                raise TypeError(f"{kind.name} is a resource")
             return "None"
         if isinstance(value, enum.Enum):  # a member of a StrEnum equals its string
             return _scalar(value, kind) or kind.name + self._text(value.name or value.value)
@@ -142,11 +139,11 @@ class _Writer:
             return content
         if content or kind.has_fields:
             return kind.name + content + self.fields(self._attributes(value, kind))
-        if kind.is_manager and not self._is_probe and _is_resource(value):
-            return "None"
         return kind.name + self._text(self._state(value, kind))
 
     def _items(self, value: Any, kind: ArgumentClass) -> str:
+        if isinstance(value, OrderedDict):  # its order is data
+            return self._text(list(value.items()))
         if isinstance(value, dict | frozendict | MappingProxyType):
             # The `items` of Django's `QueryDict` has only the last value of each key.
             items = dict.items(value) if issubclass(type(value), dict) else value.items()  # type: ignore[arg-type]
@@ -184,16 +181,6 @@ class _Writer:
             self.suspects |= {f"{kind.name}.{name}": None for name in state}
             saved = *saved[:2], state, *saved[3:]
         return [*saved[:3], *(list(items or ()) for items in saved[3:5])]
-
-
-def _is_resource(manager: object) -> bool:
-    """Check whether a context manager is a connection, a pool or a lock, and so holds no data."""
-    # To hold something that cannot be saved is not enough: an order with a lock has an amount.
-    try:
-        _Writer(is_probe=True).fields([("", manager, ABSENT)])
-    except Exception:
-        return not hasattr(manager, "seek")  # a file has data
-    return False
 
 
 def _scalar(value: Any, kind: ArgumentClass) -> str | None:
