@@ -8,7 +8,7 @@ from functools import partial
 import psycopg
 import pytest
 
-from quorate import create_fence, fence
+from quorate import Fenced, create_fence, fence
 from quorate.sql import former_holders
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.drivers import error_code
@@ -123,7 +123,7 @@ def test_a_transaction_that_has_read_first_sees_the_former_holders_commit_or_fai
 @pytest.mark.parametrize("begin", ["SELECT 1", "BEGIN"])
 @pytest.mark.parametrize("level", LEVELS)
 @pytest.mark.parametrize("successor", [writer(5), writer(7), reader(7)], ids=repr)
-@servers("mariadb", "mariadb-as-mysql", "mysql")
+@servers("mariadb", "mariadb-strict", "mariadb-as-mysql", "mysql")
 def test_a_transaction_that_calls_the_fence_first_waits_and_gets_no_error(
     shop, successor, level, begin, monkeypatch
 ):
@@ -180,6 +180,49 @@ def test_a_branch_of_an_atomic_commit_gets_the_same_error(shop):
     shop.increment(writer(5)).commit()
     with pytest.raises(Exception, match="1213"):
         fence(request, writer(7))
+
+
+@servers("mariadb", "mariadb-strict")
+def test_a_fence_restores_the_sessions_snapshot_isolation(shop):
+    request, setting = shop.connect(), "SELECT @@innodb_snapshot_isolation"
+    before = query(request, setting)
+    fence(request, writer(7))
+    assert query(request, setting) == before
+    with pytest.raises(Fenced):
+        fence(request, writer(5))
+    assert query(request, setting) == before
+
+
+@pytest.mark.parametrize("level", ["REPEATABLE READ", "SERIALIZABLE"])
+@pytest.mark.parametrize("has_read_before", [False, True])
+@servers("postgres")
+def test_a_former_writer_does_not_overlook_a_reader_that_its_snapshot_lacks(
+    shop, level, has_read_before
+):
+    """The reader inserts its row, or updates the one that its session has left earlier."""
+    successor, paused = shop.connect("READ COMMITTED"), shop.connect(level)
+    if has_read_before:
+        fence(successor, reader(3))
+        successor.commit()
+    shop.increment(writer(5)).commit()
+    query(paused, "SELECT * FROM users")
+    fence(successor, reader(7))
+    successor.commit()
+    with pytest.raises(psycopg.errors.SerializationFailure) as caught:
+        fence(paused, writer(5, held=False))
+    assert_is_explained(caught.value)
+    paused.rollback()
+    with pytest.raises(Fenced):
+        fence(paused, writer(5, held=False))
+
+
+@servers("postgres")
+def test_a_former_writer_without_a_successor_passes_and_leaves_no_rows(shop):
+    shop.increment(reader(3)).commit()
+    rows = shop.database.sql("SELECT count(*) FROM quorate_fence")
+    shop.increment(writer(5, held=False)).commit()
+    assert shop.database.sql("SELECT count(*) FROM quorate_fence") == rows
+    assert shop.database.sql("SELECT n FROM counter") == [(2,)]
 
 
 @servers("mariadb")

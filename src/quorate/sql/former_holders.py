@@ -36,6 +36,7 @@ POLL_S = 0.05
 _MYSQL_LOCKED = 1205, 3572  # a lock wait has timed out; NOWAIT has found a lock
 _MYSQL_DENIED = 1142
 _MYSQL_NO_SUCH_SESSION = 1094
+MYSQL_UNKNOWN_VARIABLE = 1193
 _PREPARED_POLLS = 20
 """How often a holder looks for a moment at which MySQL has no prepared transaction."""
 
@@ -103,7 +104,7 @@ _TERMINATE = (
     "AND (NOT rolsuper OR current_setting('is_superuser') = 'on') "
     "AND (pg_has_role(usesysid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))"
 )
-_IN_ONE_SNAPSHOT = (
+IN_ONE_SNAPSHOT = (
     "SELECT 1 WHERE current_setting('transaction_isolation') IN ('repeatable read', 'serializable')"
 )
 _HAS_PLPGSQL = "SELECT 1 WHERE has_language_privilege('plpgsql', 'USAGE')"
@@ -140,7 +141,7 @@ async def enter_postgresql(sql: SqlConnection, table: str, mark: Mark, *, is_sha
     # At REPEATABLE READ, this transaction would miss what it has waited for. If that was a writer,
     # the server notices the changed token by itself, but readers leave the token as it is.
     may_miss = not is_shared and first != {Role.WRITER}
-    if may_miss and await sql.fetch(_IN_ONE_SNAPSHOT):
+    if may_miss and await sql.fetch(IN_ONE_SNAPSHOT):
         has_plpgsql = await sql.attempt(sql.fetch(_HAS_PLPGSQL))
         await sql.execute(_FAIL_TO_SERIALIZE if has_plpgsql else _FAIL_WITHOUT_PLPGSQL)
 
@@ -216,6 +217,12 @@ async def _older_in_postgresql(sql: SqlConnection, mark: Mark) -> dict[tuple[int
 _RUN = "(UUID_SHORT() >> 24) ^ CRC32(SUBSTRING(UUID(), 20))"
 # Without the addition, MySQL gives the variable a collation, which may conflict with the table's.
 _NAME = "CONCAT(?, @quorate_run + 0, '.', {session})"
+# With this setting at SERIALIZABLE, MariaDB takes a snapshot when a mark is written. The
+# transaction would then fail because of the very commit for which it waits at the fence.
+_SUSPEND_SNAPSHOTS = (
+    "/*M!100618 , @quorate_strict = @@innodb_snapshot_isolation, innodb_snapshot_isolation = 0 */"
+)
+_RESUME_SNAPSHOTS = "/*M!100618 , innodb_snapshot_isolation = @quorate_strict */"
 
 
 async def pass_mysql(
@@ -241,9 +248,12 @@ async def pass_mysql(
     grace_ends_at = time.monotonic() + GRACE_S
     timeout = "innodb_lock_wait_timeout"
     shorter = f"CAST(LEAST(@@{timeout}, {round(GRACE_S)}) AS UNSIGNED)"
-    await sql.execute(
-        f"SET @quorate_run = {_RUN}, @quorate_timeout = @@{timeout}, {timeout} = {shorter}"
-    )
+    prepare = f"SET @quorate_run = {_RUN}, @quorate_timeout = @@{timeout}, {timeout} = {shorter}"
+    restore = f"SET {timeout} = @quorate_timeout"
+    if await succeeds(sql.execute(prepare + _SUSPEND_SNAPSHOTS), [MYSQL_UNKNOWN_VARIABLE]):
+        restore += _RESUME_SNAPSHOTS
+    else:  # as in MariaDB before 2024
+        await sql.execute(prepare)
     # PyMySQL does not update its flag after a query, but has now done so.
     has_begun = await sql.in_transaction()
     try:
@@ -257,10 +267,11 @@ async def pass_mysql(
         )
         if is_rolled_back or not (is_clear or allowed_s > GRACE_S):
             raise
+        await sql.execute(f"SET {timeout} = @quorate_timeout")
+        return await attempt()
     finally:
         with contextlib.suppress(Exception):  # the connection may be lost, which is reported anyway
-            await sql.execute(f"SET {timeout} = @quorate_timeout")
-    return await attempt()
+            await sql.execute(restore)
 
 
 def _row(mark: Mark, detail: object) -> str:
