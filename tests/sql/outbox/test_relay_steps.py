@@ -477,7 +477,7 @@ async def test_a_call_that_cannot_be_cancelled_blocks_only_its_key(site: Site) -
     assert (site.calls, site.rows()) == ([*quick, hung, other], [Reservation.SHARED, 0])
     assert hung in site.problems()[HealthReason.RUN_OVERDUE]
     site.run.should_stop = True
-    await asyncio.wait_for(relay, 1)
+    await asyncio.wait_for(relay, 2)  # the call gets the TTL of 1 s, as a cleanup would
     assert site.rows("failures, due >= 0") == [(1, True), (0, True)]
 
 

@@ -4,7 +4,7 @@ import asyncio
 import contextlib
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from types import SimpleNamespace
 from typing import Any
 from unittest import mock
@@ -184,6 +184,56 @@ async def test_an_overdue_call_that_a_stopping_relay_abandons_has_only_one_resul
     await tasks.end("1")
     assert results(tasks.pool) == {}
     assert not any(task.done() for task in tasks.pool._tasks)  # the worker has not crashed
+
+
+@in_virtual_time
+async def test_close_does_not_cancel_the_cleanup_of_an_overdue_call() -> None:
+    """The time limit cancels the handler after 1 s. Its cleanup lasts from then until 4 s."""
+    saved = []
+
+    async def handle(message: OutboxMessage) -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.sleep(3)
+            saved.append(message.id)
+
+    run: Any = SimpleNamespace(name="mail", should_stop=False)
+    pool = TaskWorkerPool(handle, 1, run, Hooks(), 1)
+    pool.submit(messages("1"))
+    await asyncio.sleep(2)
+    assert pool.replace_overdue()
+    await pool.close(10)
+    assert saved == ["1"]
+
+
+@in_virtual_time
+async def test_a_task_whose_wrapper_hangs_after_a_failure_is_replaced() -> None:
+    """Django's wrapper waits for a query that has outlasted its handler, which was cancelled."""
+    query = asyncio.Event()
+
+    @contextlib.asynccontextmanager
+    async def wrapper() -> AsyncIterator[None]:
+        yield
+        await query.wait()
+
+    async def handle(message: OutboxMessage) -> None:
+        if message.id == "1":
+            await query.wait()
+
+    run: Any = SimpleNamespace(name="mail", should_stop=False)
+    pool = TaskWorkerPool(handle, 1, run, Hooks(), 1)
+    with mock.patch.object(worker_pool, "call_wrappers", CallWrappers([], [wrapper])):
+        pool.submit(messages("1"))
+        await asyncio.sleep(2)
+        assert [call.message.id for call in pool.replace_overdue()] == ["1"]
+        pool.submit(messages("2"))
+        await asyncio.sleep(0.001)
+        assert results(pool) == {"delivered": ["2"]}
+        query.set()
+        await asyncio.sleep(0.001)
+        assert results(pool) == {"failed": ["1"]}
+        await pool.close(1)
 
 
 class Thread:

@@ -262,7 +262,9 @@ class WorkerPool(abc.ABC):
                     await self._enter_wrappers(stack)
                     deadline = time.monotonic() + WRAPPED_S
                     # A failure also ends the block, since a broken connection may have caused it.
-                    while message and await self._deliver(message) and time.monotonic() < deadline:
+                    while message and await self._deliver(message, stack):
+                        if time.monotonic() >= deadline:
+                            break
                         message = await self._next(WRAPPED_S)
         except asyncio.CancelledError, GeneratorExit:
             raise
@@ -307,7 +309,7 @@ class WorkerPool(abc.ABC):
     @abc.abstractmethod
     async def _enter_wrappers(self, stack: contextlib.AsyncExitStack) -> None: ...
     @abc.abstractmethod
-    async def _deliver(self, message: OutboxMessage) -> bool:
+    async def _deliver(self, message: OutboxMessage, wrappers: contextlib.AsyncExitStack) -> bool:
         """Call the handler, and pass the outcome to `_finish`. Returns whether it succeeded."""
 
     @abc.abstractmethod
@@ -338,7 +340,7 @@ class TaskWorkerPool(WorkerPool):
         for wrapper in call_wrappers.of_tasks:
             await stack.enter_async_context(wrapper())
 
-    async def _deliver(self, message: OutboxMessage) -> bool:
+    async def _deliver(self, message: OutboxMessage, wrappers: contextlib.AsyncExitStack) -> bool:
         handler = functools.partial(self._function, message)
         call = JobInvocation(handler, self._hooks.wrappers_for(message))
         self._calls[call] = message
@@ -354,7 +356,13 @@ class TaskWorkerPool(WorkerPool):
         # A handler that suppresses its cancellation returns without having done its work. If
         # that counted as a delivery, the message would be lost.
         failure = self._timeout(call.failure) if late else call.failure
-        self._finish(message, failure)
+        try:
+            # Django's wrapper waits for a query that has outlasted its cancelled handler. The call
+            # must count as running until then, or nobody would replace this worker.
+            if failure is not None:
+                await wrappers.aclose()
+        finally:
+            self._finish(message, failure)
         return failure is None
 
     def _log_late_error(self, message: OutboxMessage, call: JobInvocation) -> None:
@@ -362,11 +370,8 @@ class TaskWorkerPool(WorkerPool):
             log_unrecorded(self._run.name, message, call.failure)
 
     async def _join(self, timeout_s: float) -> None:
-        for call, message in self._calls.items():
-            if message.id in self._running:
-                call.cancel()
-            else:  # it is overdue, and has had its time for a cleanup
-                call.give_up()
+        for call in self._calls:
+            call.cancel()
         try:
             if self._tasks:
                 ends = [call.ended for call in self._calls]
@@ -393,7 +398,7 @@ class ThreadWorkerPool(WorkerPool):
     async def _enter_wrappers(self, stack: contextlib.AsyncExitStack) -> None:
         stack.enter_context(entered(call_wrappers.of_threads))
 
-    async def _deliver(self, message: OutboxMessage) -> bool:
+    async def _deliver(self, message: OutboxMessage, wrappers: contextlib.AsyncExitStack) -> bool:
         failures: list[Failure] = []
 
         def call() -> None:
