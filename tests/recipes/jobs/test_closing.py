@@ -342,6 +342,19 @@ EXITING = """
         time.sleep(0.1)
         print("saved")
 
+    async def awaits_alert(run, error):
+        try:
+            terminate_soon()
+            await asyncio.sleep(3600)
+        finally:
+            await asyncio.sleep(2)  # longer than it would get after the grace period
+            print("saved")
+
+    def alerts(run, error):
+        terminate_soon()
+        time.sleep(2)
+        print("saved")
+
     async def main():
         global loop
         loop = asyncio.get_running_loop()
@@ -369,6 +382,15 @@ def test_sys_exit_in_a_signal_handler_is_a_graceful_shutdown(job: str, tmp_path:
             assert program.finish(7) == ["saved"]
         assert client.locks() == []
         assert RunOutcome.FAILED not in [record.outcome for record in client.jobs.runs("work")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("callback", ["alerts", "awaits_alert"])
+def test_on_failure_gets_the_grace_period_after_sys_exit(callback: str, tmp_path: Path) -> None:
+    job = f"client.singleton('work', ttl=3600, on_failure={callback})(lambda: 1 / 0)"
+    quiet = "import logging; logging.disable()"
+    with Program(tmp_path, EXITING, f"{quiet}; {job}; asyncio.run(main())") as program:
+        assert program.finish(7) == ["saved"]
 
 
 @pytest.mark.external

@@ -94,11 +94,22 @@ class Reporter:
 
         call.report_late(log_error)
         started = time.monotonic()
+        ending = asyncio.create_task(asyncio.wait({call.ended}, timeout=HOOK_MAX_S))
+        too_late = asyncio.create_task(self._until_too_late())
         try:
-            await first_of(asyncio.wait({call.ended}, timeout=HOOK_MAX_S), self._until_too_late())
+            await asyncio.wait({ending, too_late}, return_when=asyncio.FIRST_COMPLETED)
         except asyncio.CancelledError:
-            call.end_grace()
+            try:
+                # After `sys.exit`, `asyncio.run` cancels all tasks. The process would end in the
+                # middle of the callback, although its grace period has only begun.
+                if too_late.cancelling() and not self._grace_has_ended.is_set():
+                    await first_of(asyncio.wait({call.ended}), self._until_too_late())
+            finally:
+                call.end_grace()
             raise
+        finally:
+            ending.cancel()
+            too_late.cancel()
         if not call.ended.done():
             log.error("job %r: on_failure timed out after %.1f s", name, time.monotonic() - started)
             call.give_up()
