@@ -67,6 +67,12 @@ def test_the_failure_of_a_singleton_is_diagnosed_and_that_of_a_run_is_a_warning(
     assert reasons(health) == {reason}
 
 
+def test_the_remedy_for_a_missing_table_is_given_once(caplog: pytest.LogCaptureFixture) -> None:
+    remedy = "create the table with quorate.create_fence(), or in Django with `manage.py migrate`"
+    health_of(SINGLETON).report_failure(Failure(OSError(f"no such table: quorate_fence; {remedy}")))
+    assert caplog.text.count(remedy) == 1
+
+
 @pytest.mark.parametrize(
     ("error", "renewed_at", "after_s", "has_recovered"),
     [

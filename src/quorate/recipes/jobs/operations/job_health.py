@@ -107,6 +107,7 @@ class JobHealth:
             reason, remedy = problems.diagnose(failure.error, self._registry.store_name)
         elif self._is_singleton and (how_to_create := problems.missing_table_remedy(failure.text)):
             reason, remedy = HealthReason.MISSING_TABLE, how_to_create
+            cause = cause.removesuffix(f"; {remedy}")  # the error of a fence names it too
         if shard is not None:
             self._failing_shards.add(shard)
             cause = diagnosis.name_shards([shard], cause) + _and_others(len(self._failing_shards))
