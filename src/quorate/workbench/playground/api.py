@@ -271,7 +271,7 @@ def _overrides(header: Header) -> str:
         header.crashes is not None and f"crashes {header.crashes}",
         header.synchronous is False and "no synchrony, so that messages may be late or lost",
     )
-    text = ", ".join(filter(None, settings))
+    text = ", ".join(setting for setting in settings if setting)
     return text and f"This run was found with {text}."
 
 
