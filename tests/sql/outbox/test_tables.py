@@ -81,8 +81,9 @@ def test_a_batch_takes_few_statements_and_waits_for_no_sender(
         OUTBOX.send(slow, "uncommitted", at=PAST)
         with mock.patch.object(sql, "_execute", wraps=sql._execute) as statements:
             assert sql.run(deliver()) == list(range(2 * count))
-        # One statement looks for the index, once per connection. MySQL takes no union.
-        expected = 11 if kind == "postgres" else 12
+        # One statement looks for the index, once per connection. In PostgreSQL, two more enclose it
+        # in a savepoint, because the role may not read the catalog. MySQL takes no union.
+        expected = 13 if kind == "postgres" else 12
         assert (statements.call_count, OUTBOX.waiting(relay)) == (expected, [])
         following = OUTBOX.scheduled(relay)
         assert len({message.id for message in following}) == count
