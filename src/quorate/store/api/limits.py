@@ -37,3 +37,5 @@ PAGE_MAX = 10_000
 """The maximum number of items in a page of a range."""
 PAGE_BYTES = 1 << 20
 """The approximate maximum size of a page of a range, and of the items in a command's result."""
+ETCD_USABLE_SHARE = 0.9
+"""The share of etcd's quota that Quorate may fill, because the alarm stops every client of etcd."""

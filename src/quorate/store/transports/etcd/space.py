@@ -11,6 +11,7 @@ import re
 import time
 
 from quorate.store.api.errors import PermissionDenied, TlsError
+from quorate.store.api.limits import ETCD_USABLE_SHARE
 from quorate.store.api.messages import Put, Txn
 from quorate.store.api.results import Space
 from quorate.store.config.addresses import address
@@ -18,7 +19,6 @@ from quorate.store.etcd import schema
 from quorate.store.etcd.schema import Method
 from quorate.store.transports.etcd.channel import Channel
 from quorate.store.transports.etcd.member_connection import tls_context
-from quorate.store.transports.etcd.target import EtcdCluster
 from quorate.store.transports.etcd.url import EtcdUrl
 
 DEFAULT_QUOTA_BYTES = 2 << 30
@@ -67,7 +67,7 @@ class SpaceMeter:
         size = self._size_bytes + self._unreported_bytes
         assumed = DEFAULT_QUOTA_BYTES if size <= DEFAULT_QUOTA_BYTES else LARGE_QUOTA_BYTES
         quota = self._quota_bytes or assumed
-        free_bytes = int(EtcdCluster.usable_share * quota) - size
+        free_bytes = int(ETCD_USABLE_SHARE * quota) - size
         return Space("", size / quota, is_own=True, free_bytes=free_bytes)
 
     async def _measure(self, deadline: float) -> None:

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.store.api.limits import ETCD_USABLE_SHARE
 from quorate.store.etcd import require_extra
 from quorate.store.health.problems import HealthReason
 from quorate.store.transports.etcd.url import EtcdUrl
@@ -45,7 +46,7 @@ class EtcdCluster(StoreTarget):
     # half of the quota, the snapshots that shrink them would raise its alarm.
     low_space_share = 0.2
     key_usages = KeyUsages(short=0.4, exhausted=0.65)
-    usable_share = 0.9  # the alarm stops every client of etcd
+    usable_share = ETCD_USABLE_SHARE
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
