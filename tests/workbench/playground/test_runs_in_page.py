@@ -45,6 +45,9 @@ def play(player: Player, tmp_path: Path) -> Iterator[Callable[[str], None]]:
         process = subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True)
         stack.enter_context(process)
         stack.callback(process.send_signal, signal.SIGINT)
+        # The page must leave before its server ends. Chromium fetches the icon again after each
+        # change of the address, and would complain of a refused connection.
+        stack.callback(player.page.goto, "about:blank")
         assert process.stdout is not None
         url = process.stdout.readline().strip()
         assert url, "the command has failed"
@@ -227,10 +230,10 @@ def test_a_run_that_a_bound_has_stopped_violates_nothing(player: Player, protoco
     """These worlds stop before their liveness properties hold: `lease` because its time ends."""
     player.choose(protocol=protocol, world="small", speed="fast")
     player.page.click("#play")
-    expect(player.page.locator("#notice")).to_be_visible()  # nothing more happens
+    # Ben-Or resends its messages forever, so only this verdict shows that the run is stuck.
+    expect(player.page.locator("#properties")).to_contain_text("unknown: ")
     assert player.red() == {}
     expect(player.page.locator("#explanations")).to_be_hidden()
-    expect(player.page.locator("#properties .open").last).to_contain_text("unknown")
 
 
 def test_a_mutants_trace_opens_without_a_warning_and_fits_a_laptop(

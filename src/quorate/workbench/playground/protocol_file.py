@@ -4,6 +4,7 @@ import contextlib
 import linecache
 import sys
 from collections.abc import Iterator
+from importlib.util import cache_from_source
 from pathlib import Path
 
 from quorate import protocols
@@ -28,12 +29,11 @@ class ProtocolFile:
         if self._is_loaded and all(_content(file) == text for file, text in self._sources.values()):
             return
         # Forget all of these modules: an unchanged one may hold classes of a changed one.
-        for name in self._sources:
-            if (module := sys.modules.pop(name, None)) and (
-                cached := module.__dict__.get("__cached__")
-            ):
-                with contextlib.suppress(OSError):  # Python misses an edit within the same second
-                    Path(cached).unlink()
+        for name, (file, _) in self._sources.items():
+            sys.modules.pop(name, None)
+            # Python would miss an edit that keeps the file's size, within the same second.
+            with contextlib.suppress(OSError):
+                Path(cache_from_source(file)).unlink()
         linecache.clearcache()
 
         self._is_loaded = False
