@@ -1,6 +1,6 @@
 """Long histories of the Paxos and PBFT that clusters run are safe, and expose unsafe mistakes."""
 
-from collections import Counter
+import itertools
 from types import ModuleType
 from typing import Any
 
@@ -15,7 +15,9 @@ from quorate.protocols.paxos.reconfigurable_paxos import Replica as PaxosReplica
 from quorate.protocols.paxos.reconfigurable_paxos.disk import PeerStart
 
 SEEDS = range(150)
-"""A seed takes about 0.1 s, and about one in thirty reaches the rarest of the situations below."""
+"""About one seed in thirty reaches the rarest of the situations below."""
+SEEDS_PER_TEST = 30
+"""A seed takes up to 0.5 s of CPU time, so all of them could exceed the time limit of a test."""
 SITUATIONS = {
     paxos: {
         "reads",
@@ -125,22 +127,35 @@ MISTAKES = {
 """Mistakes that no finite world catches: a scenario, a function, and an edit of its source."""
 
 
-@pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "pbft", "pbft-disks"])
+each_scenario = pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "pbft", "pbft-disks"])
+
+
+@each_scenario
 @pytest.mark.parametrize(
     "numbers",
     [
-        pytest.param(SEEDS, id="first", marks=pytest.mark.slow),
+        *(
+            pytest.param(batch, id=f"from-{batch[0]}", marks=pytest.mark.slow)
+            for batch in itertools.batched(SEEDS, SEEDS_PER_TEST, strict=True)
+        ),
         pytest.param(range(SEEDS.stop, 2_000), id="further", marks=pytest.mark.nightly),
     ],
 )
-def test_histories_are_safe_and_reach_the_rare_paths(scenario: ModuleType, numbers: range) -> None:
-    """A scenario whose clusters stalled early would be safe too, but would reach little."""
-    reached = Counter[str]()
+def test_histories_are_safe(scenario, numbers):
     for seed in numbers:
-        outcome = scenario.run(seed)
-        assert outcome.violated is None, f"seed {seed}"
-        reached += outcome.reached
-    assert reached.keys() >= SITUATIONS[scenario]
+        assert scenario.run(seed).violated is None, f"seed {seed}"
+
+
+@pytest.mark.slow
+@each_scenario
+def test_histories_reach_the_rare_paths(scenario):
+    """A scenario whose clusters stalled early would be safe too, but would reach little."""
+    missing = set(SITUATIONS[scenario])
+    for seed in SEEDS:
+        missing -= set(+scenario.run(seed).reached)
+        if not missing:
+            break
+    assert missing == set()
 
 
 @pytest.mark.slow
