@@ -89,14 +89,13 @@ def inputs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Input
         run(f"simulate paxos --seed 1 --trace {trace}.json".split())
         run(f"check {spec} --trace {steps}".split())
         config = next((folder / "store").rglob("cluster.toml")).read_text()
+        get = f"get key --count --timeout {HANG_S} --endpoints"
         history = "check-history --model register"
         recording, settings = "RECORDING_BYTES_MAX", SETTINGS_BYTES_MAX
         yield {
             "value": Input(f"put key - {at}", "-", VALUE_BYTES_MAX, ""),
-            "connection": Input(
-                "get key --count --endpoints", "./file", settings, cluster.connection_string
-            ),
-            "config": Input("get key --count --endpoints", "./file.toml", settings, config),
+            "connection": Input(get, "./file", settings, cluster.connection_string),
+            "config": Input(get, "./file.toml", settings, config),
             "export": Input(
                 f"objects import {at} --force bank", "file", "EXPORT_BYTES_MAX", export.read_text()
             ),

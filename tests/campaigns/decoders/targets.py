@@ -22,7 +22,7 @@ from msgspec import Raw, msgpack
 from quorate import IncompatibleVersion
 from quorate.admin.objects import object_export, object_import
 from quorate.admin.objects.object_export import MachineExport, ObjectExport, encode_export
-from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
+from quorate.errors import BadMessage, InvalidType, InvalidValue, KeyReused, UsageError
 from quorate.recipes.codec import Codec, KeyCodec
 from quorate.recipes.codec.argument_digest import Digest
 from quorate.recipes.codec.schema import Schema
@@ -323,7 +323,7 @@ def all_targets(directory: Path) -> dict[str, list[Target]]:
             )
         ],
         "idempotency records": [
-            Target(_read_result, [b'["add",{"a":[1]}]'], (BadMessage, InvalidType, InvalidValue))
+            Target(_read_result, [b'["add",{"a":[1]}]'], (BadMessage, InvalidType, KeyReused))
         ],
         "directory records": [Target(_read_progress, [b'[3,"abc"]'])],
         "journals": [
