@@ -37,7 +37,7 @@ def call_command(
         Option(
             "--create",
             help="If the object does not exist, begin with the defaults of its class. An object "
-            "that programs have only read, such as their feature flags, does not exist yet.",
+            "that programs have only read, such as their feature flags, may not exist yet.",
         ),
     ] = False,
     store: Store = Store(),
