@@ -1,12 +1,16 @@
-"""The catalogue of adversaries: every row links its tests, and they exist."""
+"""The catalogue of adversaries: every row names its tests, and they exist."""
 
 import re
+import tomllib
+from pathlib import Path
 
 import pytest
 
+from quorate.workbench.adversary import STRATEGIES
 from support.meta.source import ROOT
 
 PAGE = ROOT / "docs" / "reference" / "adversaries.md"
+ROWS = tomllib.loads(Path(__file__).with_name("catalogue.toml").read_text())
 COUNTS = {"G": 9, "C": 5, "P": 7, "B": 6, "K": 7, "V": 10, "R": 2, "N": 5}
 SAFETY = ["G1", "G2", "P1", "B1", "B5", "B6", "K1", "V1", "V2", "V3", "V4", "V5", "V10"]
 """Rows with a second test: more traitors than are tolerated must succeed."""
@@ -14,29 +18,22 @@ ELSEWHERE = {"N2"}
 """Attacks on a kind of protocol that the catalogue does not have."""
 
 
-def rows() -> dict[str, list[str]]:
-    """The cells of each row, by its name."""
-    lines = (line.strip("| ").split(" | ") for line in PAGE.read_text().splitlines())
-    return {cells[0]: cells[1:] for cells in lines if re.fullmatch(r"[A-Z]\d+", cells[0])}
-
-
-def linked(cell: str) -> list[tuple[str, str]]:
-    """The files and the names of the tests that a cell links."""
-    links = re.findall(r"\[([^]]+)\]\(\.\./\.\./(tests/[^)]+)\)", cell)
-    return [(path, "test_" + words.replace(" ", "_")) for words, path in links]
-
-
 def test_every_row_is_there_in_order() -> None:
-    assert list(rows()) == [
-        f"{kind}{n}" for kind, last in COUNTS.items() for n in range(1, last + 1)
-    ]
+    assert list(ROWS) == [f"{kind}{n}" for kind, last in COUNTS.items() for n in range(1, last + 1)]
 
 
-@pytest.mark.parametrize("name", list(rows()))
-def test_a_row_links_tests_that_exist(name: str) -> None:
-    _, _, shown, *more = rows()[name]
-    control = more[0] if more else ""
-    assert bool(linked(shown)) == (name not in ELSEWHERE)
-    assert linked(control) or name not in SAFETY
-    for path, test in linked(shown + control):
-        assert f"\ndef {test}(" in (ROOT / path).read_text(), f"{path} has no {test}"
+@pytest.mark.parametrize("name", list(ROWS))
+def test_a_row_names_tests_that_exist(name: str) -> None:
+    """A test that is renamed or deleted would leave its attack without evidence."""
+    tests, controls = ROWS[name]["tests"], ROWS[name].get("controls", [])
+    assert bool(tests) == (name not in ELSEWHERE)
+    assert controls or name not in SAFETY
+    for entry in tests + controls:
+        path, test = entry.split("::")
+        assert f"\ndef {test}(" in (ROOT / "tests" / path).read_text(), f"{path} has no {test}"
+
+
+def test_the_page_lists_every_strategy() -> None:
+    """The first column of the page's table has each name that `--adversary` accepts."""
+    listed = re.findall(r"^\| `(\w+)` \|", PAGE.read_text(), re.MULTILINE)
+    assert sorted(listed) == sorted(STRATEGIES)
