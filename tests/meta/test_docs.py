@@ -3,6 +3,7 @@
 import ast
 import pkgutil
 import re
+import tomllib
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
@@ -116,11 +117,12 @@ def test_every_function_that_a_page_names_with_its_file_exists(offenders: Offend
     assert offenders(missing) == []
 
 
-def test_every_test_that_the_threat_model_names_exists() -> None:
+def test_every_test_behind_the_threat_model_exists() -> None:
+    """A test that is renamed or deleted would leave its claim without evidence."""
     sources = "".join(path.read_text() for path in (ROOT / "tests").rglob("test_*.py"))
     defined = set(re.findall(r"^(?:async )?def (\w+)", sources, re.MULTILINE))
-    evidence = (DOCS / "explanation/threat-model.md").read_text().partition("## The tests")[2]
-    named = set(re.findall(r"`([a-z0-9]+(?:_[a-z0-9]+){3,})`", evidence))
+    claims = tomllib.loads(Path(__file__).with_name("threat_model.toml").read_text())
+    named = {name for names in claims.values() for name in names}
     assert named
     assert named - defined == set()
 
