@@ -52,8 +52,13 @@ def this_process() -> ProcessToken:
     return _current
 
 
-if hasattr(os, "register_at_fork"):  # Windows cannot fork
-    os.register_at_fork(after_in_child=this_process)
+def register_at_fork(**hooks: Callable[[], object]) -> None:
+    """Call `os.register_at_fork`, or do nothing on Windows, which cannot fork."""
+    if hasattr(os, "register_at_fork"):
+        os.register_at_fork(**hooks)
+
+
+register_at_fork(after_in_child=this_process)
 
 
 class PerProcess[T]:

@@ -6,12 +6,11 @@ gevent, except for `reject_eventlet`.
 """
 
 import functools
-import os
 import sys
 from collections.abc import Callable
 from typing import Any
 
-from quorate._util.fork import PerProcess, ProcessToken, this_process
+from quorate._util.fork import PerProcess, ProcessToken, register_at_fork, this_process
 from quorate.errors import UsageError
 
 _main_hub: Any = None
@@ -129,8 +128,7 @@ def _thread_like() -> Any:
         if isinstance(current := gevent.getcurrent(), ThreadLike):
             current.process = this_process()
 
-    if hasattr(os, "register_at_fork"):  # Windows has no forks
-        os.register_at_fork(after_in_child=keep_the_forking_one)
+    register_at_fork(after_in_child=keep_the_forking_one)
     return ThreadLike
 
 

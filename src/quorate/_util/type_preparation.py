@@ -10,13 +10,12 @@ So each type that is given to msgspec passes through `prepared`. A test in `test
 
 import _thread
 import functools
-import os
 from collections.abc import Callable
 from typing import Any
 
 import msgspec
 
-from quorate._util.fork import PerProcess
+from quorate._util.fork import PerProcess, register_at_fork
 from quorate._util.introspection import reveal_types_within
 
 REMEMBERED_TYPES_MAX = 1024
@@ -55,9 +54,6 @@ def _mutex() -> Any:
     return _mutexes.get_or_create(_thread.RLock)  # type: ignore[attr-defined, unused-ignore]
 
 
-if hasattr(os, "register_at_fork"):  # Windows cannot fork
-    # A fork waits for a preparation in another thread. The child does not inherit that thread, so
-    # its copy of the table would stay unfinished, and its first use of the type would crash.
-    os.register_at_fork(
-        before=lambda: _mutex().acquire(), after_in_parent=lambda: _mutex().release()
-    )
+# A fork waits for a preparation in another thread. The child does not inherit that thread, so
+# its copy of the table would stay unfinished, and its first use of the type would crash.
+register_at_fork(before=lambda: _mutex().acquire(), after_in_parent=lambda: _mutex().release())

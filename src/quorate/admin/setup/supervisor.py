@@ -17,11 +17,12 @@ from pathlib import Path
 from typing import Any, BinaryIO, ClassVar
 
 from quorate._platform.process_info import start_time
-from quorate._platform.processes import CAN_FORK, OWN_GROUP, ask_to_stop, python
+from quorate._platform.processes import OWN_GROUP, ask_to_stop, python
 from quorate._platform.servers import check_can_listen
 from quorate._util.backoff import Backoff
 from quorate._util.clock import now, use_boot_clock
 from quorate._util.files import explain_os_errors, open_file, read_file, write_file
+from quorate._util.fork import register_at_fork
 from quorate.admin.setup.bootstrap import StoreCreation
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
@@ -97,9 +98,8 @@ class Supervisor:
         self._restarts: dict[NodeId, _Restarts] = {}
         for node in self.options:
             self.check_node(node)
-        if CAN_FORK:
-            detach = weakref.WeakMethod(self._detach)
-            os.register_at_fork(after_in_child=lambda: (method := detach()) and method())
+        detach = weakref.WeakMethod(self._detach)
+        register_at_fork(after_in_child=lambda: (method := detach()) and method())
 
     def __del__(self) -> None:
         # The cluster may still have clients, so it keeps running. The next supervisor of the same

@@ -3,7 +3,6 @@
 import asyncio
 import functools
 import math
-import os
 import signal
 import threading
 from collections.abc import Callable
@@ -11,6 +10,7 @@ from typing import Any, Self
 
 from quorate._platform.signals import STOP_SIGNALS
 from quorate._util import clock
+from quorate._util.fork import register_at_fork
 
 REPEAT_S = 0.25
 """The same signal counts only once within this time."""
@@ -90,10 +90,9 @@ def _restore_handlers() -> None:
         _unblock_signals()
 
 
-if hasattr(os, "register_at_fork"):  # Windows cannot fork
-    os.register_at_fork(
-        before=_block_signals, after_in_parent=_unblock_signals, after_in_child=_restore_handlers
-    )
+register_at_fork(
+    before=_block_signals, after_in_parent=_unblock_signals, after_in_child=_restore_handlers
+)
 
 
 def _main_task_of(handler: object) -> asyncio.Task[Any] | None:
