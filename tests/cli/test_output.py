@@ -137,12 +137,13 @@ def world():
 def test_writing_a_trace_that_cannot_be_replayed_says_so(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """In the file, Get("a") and Delete("a") would be the same."""
+    """In the file, Get("a") and Delete("a") would be the same. So the command that writes the
+    file warns of it, and a replay fails. Both name the two types."""
     file, trace = tmp_path / "mine.py", str(tmp_path / "t.json")
     file.write_text(UNTAGGED)
     assert run(["simulate", str(file), "--seed", "1", "--trace", trace]) == 0
-    said = " ".join(capsys.readouterr().err.split())
-    assert "cannot be replayed" in said
-    assert "must be tagged" in said
+    warning = "".join(capsys.readouterr().err.split())  # a long path is wrapped
+    assert [it for it in (trace, ".Get", ".Delete") if it not in warning] == []
     assert run(["replay", trace, "--import", str(file)]) == 254
-    assert "not a trace record" not in capsys.readouterr().err
+    error = "".join(capsys.readouterr().err.split())
+    assert [it for it in (".Get", ".Delete") if it not in error] == []

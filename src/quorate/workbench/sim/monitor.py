@@ -1,6 +1,7 @@
 """Checks the properties of a world during a run, and records which are violated or reached."""
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import (
@@ -33,16 +34,29 @@ Emitted = tuple[NodeId, Output]
 NO_ACTORS = HiddenActors("")
 CHECK_EACH_UP_TO = 64
 """The number of outputs up to which the Sometimes properties are tested after every output."""
-_Grouped = tuple[
-    Property,
-    Callable[[Output], Hashable],
-    Callable[[GlobalState], bool],
-    dict[Hashable, tuple[Emitted, ...]],
-]
 
 
-def _grouped(prop: Property) -> _Grouped:
-    return prop, prop.per or (lambda output: WHOLE), prop.holds, {}
+class _OutputInvariant(NamedTuple):
+    """An invariant that reads only outputs, and the outputs of the run that concern it.
+
+    Attributes:
+        prop: The invariant.
+        group_of: Returns the key of an output's group, or None if the invariant ignores the output.
+        groups: The outputs so far, by that key. The invariant is judged on one group at a time.
+    """
+
+    prop: Property
+    group_of: Callable[[Output], Hashable]
+    groups: dict[Hashable, tuple[Emitted, ...]]
+
+    @classmethod
+    def of(cls, prop: Property) -> _OutputInvariant:
+        """Start without outputs. If the property has no `per`, all outputs form one group."""
+        return cls(prop, prop.per or (lambda output: WHOLE), {})
+
+    def fork(self) -> _OutputInvariant:
+        """Return a copy whose groups are independent of these."""
+        return _OutputInvariant(self.prop, self.group_of, self.groups.copy())
 
 
 class Monitor:
@@ -70,8 +84,8 @@ class Monitor:
         self._emitters: dict[Output, tuple[NodeId, ...]] = {}  # the nodes that emitted each output
 
         by_outputs = [prop for prop in by_kind[Kind.ALWAYS] if not prop.reads_actors]
-        self._by_node = [_grouped(prop) for prop in by_outputs if prop.nodes]
-        self._by_output = [_grouped(prop) for prop in by_outputs if not prop.nodes]
+        self._by_node = [_OutputInvariant.of(prop) for prop in by_outputs if prop.nodes]
+        self._by_output = [_OutputInvariant.of(prop) for prop in by_outputs if not prop.nodes]
         self._always = [p for p in by_kind[Kind.ALWAYS] if p.reads_actors]
         self._suspects: list[Property] = []  # invariants that were false in the middle of a step
 
@@ -96,8 +110,8 @@ class Monitor:
         """Return an independent copy of this monitor that gets its actors by calling `actors`."""
         fork = shallow_fork(self)
         fork._actors = actors
-        fork._by_node = [(*watched[:3], watched[3].copy()) for watched in self._by_node]
-        fork._by_output = [(*watched[:3], watched[3].copy()) for watched in self._by_output]
+        fork._by_node = [invariant.fork() for invariant in self._by_node]
+        fork._by_output = [invariant.fork() for invariant in self._by_output]
         return fork
 
     def output(self, node: NodeId, output: Output) -> None:
@@ -138,12 +152,13 @@ class Monitor:
         The result is False only if there are invariants on outputs, and the `per` function of each
         of them returns None for this output.
         """
-        watched = (*self._by_node, *self._by_output)
-        return not watched or any(per(output) is not None for _, per, _, _ in watched)
+        invariants = (*self._by_node, *self._by_output)
+        return not invariants or any(each.group_of(output) is not None for each in invariants)
 
-    def _judge(self, properties: list[_Grouped], emitted: Emitted) -> None:
-        for prop, per, holds, groups in properties:
-            about = per(emitted[1])
+    def _judge(self, invariants: list[_OutputInvariant], emitted: Emitted) -> None:
+        _, output = emitted
+        for prop, group_of, groups in invariants:
+            about = group_of(output)
             if about is not None:
                 if not groups:
                     noted.add(("judged", prop.name))
@@ -151,7 +166,7 @@ class Monitor:
                 group = (emitted,) if group is None else (*group, emitted)
                 groups[about] = group
                 try:
-                    result = holds(GlobalState(NO_ACTORS, group))
+                    result = prop.holds(GlobalState(NO_ACTORS, group))
                 except ActorsRead:
                     self._mark_as_reading_actors(prop)
                     continue
@@ -161,8 +176,8 @@ class Monitor:
 
     def _mark_as_reading_actors(self, prop: Property) -> None:
         """Record that the invariant `prop` reads actors, and must be checked when they change."""
-        self._by_node = [watched for watched in self._by_node if watched[0] is not prop]
-        self._by_output = [watched for watched in self._by_output if watched[0] is not prop]
+        self._by_node = [each for each in self._by_node if each.prop is not prop]
+        self._by_output = [each for each in self._by_output if each.prop is not prop]
         self._always.append(prop)
         self.reads_states = True
         self.due = True
@@ -170,7 +185,7 @@ class Monitor:
     def check_all(self) -> None:
         """Judge the current state, even if there are no outputs."""
         if not self._outputs:
-            for prop, _, _, _ in (*self._by_node, *self._by_output):
+            for prop in [each.prop for each in (*self._by_node, *self._by_output)]:
                 try:
                     if not prop.holds_in(GlobalState(NO_ACTORS, ())):
                         self._suspects.append(prop)
