@@ -1,7 +1,9 @@
 """Cron expressions: the times they allow, and what happens when clocks change."""
 
+import math
 from datetime import datetime, timedelta
 from itertools import islice
+from pathlib import Path
 from unittest import mock
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
@@ -9,9 +11,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+import quorate
 from quorate.recipes.jobs.storage.schedule import (
     CronSchedule,
     IntervalSchedule,
+    checked_cron,
     latest_times,
     times_between,
 )
@@ -70,6 +74,17 @@ def test_an_expression_names_times(text: str, expected: list[str]) -> None:
 def test_an_invalid_expression_is_rejected(text: str, part: str) -> None:
     with pytest.raises(ValueError, match=part):
         CronSchedule(text)
+
+
+@pytest.mark.parametrize("rest", ["", " 24 * * *", " 0 */20 * mon#2", " */25 * * *"])
+def test_the_error_for_a_long_expression_shows_only_its_ends(rest: str) -> None:
+    """The minutes take 10,000 characters. What follows them is missing, has an invalid hour, never
+    matches, or has too large a step. 400 characters leave room for the advice of each error."""
+    text = "17" + ",1" * 5000 + rest
+    with pytest.raises(ValueError, match="'17,1,1") as caught:
+        CronSchedule(checked_cron(text))
+    assert f",1{rest}'" in str(caught.value)
+    assert len(str(caught.value)) < 400
 
 
 def test_a_time_that_the_clock_skips_comes_an_hour_later() -> None:
@@ -172,3 +187,15 @@ def test_the_latest_times_are_found_without_going_through_the_earlier_ones() -> 
     schedule = mock.Mock(wraps=IntervalSchedule(1))
     assert latest_times(schedule, 2, 0, 1000) == [999, 1000]
     assert all(call.args[0] > 900 for call in schedule.times_after.call_args_list)
+
+
+@pytest.mark.parametrize("interval", [1e9 + 1, 1e12, math.inf, timedelta(days=20_000)])
+def test_an_interval_is_rejected_rather_than_shortened(
+    interval: float | timedelta, tmp_path: Path
+) -> None:
+    """Durations end at 10**9 seconds. With that interval in place of a longer one, a job would be
+    due in May 2033, which is twice that time after 1970."""
+    with quorate.Client(tmp_path) as client:
+        client.every(10**9)
+        with pytest.raises(quorate.InvalidValue, match=r"interval.*1000000000"):
+            client.every(interval)

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from cronsim import CronSim, CronSimError
 
+from quorate._util.escaping import shortened
 from quorate.errors import InvalidType, InvalidValue
 
 DAY_S = 86_400
@@ -25,6 +26,7 @@ NICKNAMES = {
     "@annually": "0 0 1 1 *",
 }
 _FIELD_SIZES = {"minutes": 60, "hours": 24, "days": 31, "months": 12, "weekdays": 7}
+_SHOWN_CHARACTERS_MAX = 100
 _EPOCH = datetime.fromtimestamp(0, UTC).replace(tzinfo=None)
 
 
@@ -91,15 +93,17 @@ class CronSchedule:
         if len(fields.split()) != 5:
             raise InvalidValue(
                 f"cron expression must have 5 fields, as in '0 3 * * mon-fri', or be one of "
-                f"{', '.join(NICKNAMES)}, got {text!r}; for intervals in seconds, use every()"
+                f"{', '.join(NICKNAMES)}, got {_shown(text)}; for intervals in seconds, "
+                "use every()"
             )
         self._fields = re.sub("(?i)-sun", "-7", fields)  # to cronsim, "sat-sun" is 6-0
         try:
             local_times = CronSim(self._fields, _EPOCH)
         except CronSimError as error:
-            raise InvalidValue(f"invalid cron expression {text!r}: {str(error).lower()}") from None
+            reason = str(error).lower()
+            raise InvalidValue(f"invalid cron expression {_shown(text)}: {reason}") from None
         if next(local_times, None) is None:
-            raise InvalidValue(f"cron expression {text!r} never matches: no such day exists")
+            raise InvalidValue(f"cron expression {_shown(text)} never matches: no such day exists")
         self._is_hourly = len(local_times.hours) == 24
 
     def times_after(self, moment: float) -> Iterator[float]:
@@ -147,8 +151,9 @@ def checked_cron(text: str) -> str:
         for step in re.findall(r"/(\d{1,9})", field):
             if int(step) > size:
                 raise InvalidValue(
-                    f"a step of {unit} in a cron expression must be at most {size}, got {text!r}; "
-                    "for a longer time between runs, use an interval, as with every()"
+                    f"a step of {unit} in a cron expression must be at most {size}, "
+                    f"got {_shown(text)}; for a longer time between runs, use an interval, "
+                    "as with every()"
                 )
     return text
 
@@ -176,6 +181,11 @@ def latest_times(schedule: Schedule, limit: int, after: float, until: float) -> 
         if len(found) == limit or start == after:
             return list(found)
         window_s *= 4
+
+
+def _shown(expression: str) -> str:
+    """Quote an expression for an error. A form or a file may have supplied megabytes of text."""
+    return shortened(repr(expression), _SHOWN_CHARACTERS_MAX)
 
 
 def _time_zone(name: str) -> tzinfo:
