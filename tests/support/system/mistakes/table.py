@@ -356,9 +356,10 @@ MISTAKES = {
         "create_outbox",
         define=functools.partial(relay_without, "quorate_outbox"),
     ),
+    # A relay on an empty database misses this table first. `create_outbox` creates it too.
     "no fence table": Mistake(
         Reason.MISSING_TABLE,
-        "create_fence",
+        "create_outbox",
         define=functools.partial(relay_without, "quorate_fence"),
     ),
     "database of a relay is down": real(
