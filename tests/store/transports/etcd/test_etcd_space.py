@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import json
 import time
 from dataclasses import dataclass
 from unittest import mock
@@ -115,6 +116,41 @@ def test_keys_that_must_keep_their_results_are_rejected_before_the_alarm(monkeyp
     assert "--quota-backend-bytes" in problem.remedy
 
 
+@pytest.mark.parametrize("may_read_status", [True, False])
+def test_a_nearly_full_file_rejects_keys_until_it_is_defragmented(monkeypatch, may_read_status):
+    """Another program has written 4 MB and deleted them, so etcd is almost empty, but its file is
+    not smaller. The quota is 20 kB above that file, so a result of 50 kB would raise the alarm."""
+
+    async def leave_empty_pages():
+        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+            for number in range(8):
+                await client.put(f"peak/{number}", bytes(500_000))
+            await client.delete_range(prefix="peak/")
+            await compact(client)
+
+    async def program(key):
+        async with quorate.AsyncClient(etcd.url, timeout=HANG_S) as client:
+            return await sell(client.replicated("till", Till), key)
+
+    monkeypatch.setattr(space, "METRICS_TIMEOUT_S", HANG_S)
+    with Etcd(backend_batch_limit=1) as etcd:  # so that its sizes follow each write
+        asyncio.run(leave_empty_pages())
+        [member] = etcd.members
+        status = json.loads(etcd.ctl("endpoint", "status", "-w", "json"))[0]["Status"]
+        assert status["dbSizeInUse"] < status["dbSize"] / 10
+        member.kill()
+        member.command = [*member.command, f"--quota-backend-bytes={status['dbSize'] + 20_000}"]
+        member.start()
+        etcd.leader()
+        if not may_read_status:
+            deny_status(monkeypatch)
+
+        assert asyncio.run(program("first")) == REJECTED
+        assert etcd.ctl("alarm", "list") == ""
+        etcd.ctl("defrag")
+        assert asyncio.run(program("first")) == 1
+
+
 @pytest.fixture
 def own_etcd():
     """In a shared etcd, the lease of one test's sweep would stop the sweep of the next test."""
@@ -224,20 +260,25 @@ async def quota_of(url):
     return round(found.free_bytes / (EtcdCluster.usable_share - found.used_share), -3)
 
 
-def test_the_quota_is_found_with_tls_and_by_a_user_who_is_denied_the_status(monkeypatch):
+def deny_status(monkeypatch):
+    """Let etcd show its status only to root, as some versions do."""
     real_call = Channel.call
 
-    async def deny_status(channel, method, *args, **kwargs):
+    async def call(channel, method, *args, **kwargs):
         if method is Method.STATUS:
             raise PermissionDenied("only root may ask")
         return await real_call(channel, method, *args, **kwargs)
 
+    monkeypatch.setattr(Channel, "call", call)
+
+
+def test_the_quota_is_found_with_tls_and_by_a_user_who_is_denied_the_status(monkeypatch):
     monkeypatch.setattr(space, "SMALL_BYTES", 0)
     monkeypatch.setattr(space, "METRICS_TIMEOUT_S", HANG_S)
     with Etcd(tls=True, auth=True, quota_backend_bytes=QUOTA_BYTES) as etcd:
         etcd.add_user("ada", "secret", "quorate/")
         assert asyncio.run(quota_of(etcd.url_for("ada:secret"))) == round(QUOTA_BYTES, -3)
-        monkeypatch.setattr(Channel, "call", deny_status)
+        deny_status(monkeypatch)
         assert asyncio.run(quota_of(etcd.url_for("ada:secret"))) == round(QUOTA_BYTES, -3)
 
 

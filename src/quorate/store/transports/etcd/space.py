@@ -27,6 +27,9 @@ LARGE_QUOTA_BYTES = 8 << 30
 default, it is taken to be the largest that etcd recommends."""
 SMALL_BYTES = 1 << 20
 """For a database up to this size, the quota is not worth a request for the metrics."""
+FILE_MARGIN_BYTES = 16 << 20
+"""If etcd's file comes this close to the quota, and exceeds the usable share, all of it counts as
+used. The margin is about ten of the largest requests that etcd accepts by default."""
 SIZE_S = 5.0
 QUOTA_S = 600.0
 """For how long the size and the quota are reused, so that many objects cost no more than one."""
@@ -43,7 +46,7 @@ class SpaceMeter:
         self._url = url
         self._channel = channel
         self._lock = asyncio.Lock()
-        self._size_bytes = self._quota_bytes = 0
+        self._size_bytes = self._file_bytes = self._quota_bytes = 0
         self._size_read_at = self._quota_read_at = -math.inf
         self._unreported_bytes = 0  # that this client has put since the size last changed
         self._counted_since = -math.inf
@@ -64,11 +67,19 @@ class SpaceMeter:
                 if self._size_bytes != former_bytes or now > self._counted_since + LAG_S_MAX:
                     self._unreported_bytes -= earlier_bytes
                     self._counted_since = now
-        size = self._size_bytes + self._unreported_bytes
+        size = self._file_bytes if self._is_file_near_quota() else self._size_bytes
+        size += self._unreported_bytes
         assumed = DEFAULT_QUOTA_BYTES if size <= DEFAULT_QUOTA_BYTES else LARGE_QUOTA_BYTES
         quota = self._quota_bytes or assumed
         free_bytes = int(ETCD_USABLE_SHARE * quota) - size
         return Space("", size / quota, is_own=True, free_bytes=free_bytes)
+
+    def _is_file_near_quota(self) -> bool:
+        # The file does not shrink when keys are deleted, but etcd reuses its free pages, so usually
+        # only the pages in use count. The alarm, however, adds each request to the size of the
+        # whole file. After a peak, one result could thus stop every client of an empty etcd.
+        quota = self._quota_bytes
+        return self._file_bytes > max(ETCD_USABLE_SHARE * quota, quota - FILE_MARGIN_BYTES) > 0
 
     async def _measure(self, deadline: float) -> None:
         try:
@@ -76,11 +87,10 @@ class SpaceMeter:
         except PermissionDenied:
             await self._read_metrics(deadline)
             return
-        # The file does not shrink when keys are deleted, but etcd reuses its free pages.
-        self._size_bytes = status.dbSizeInUse
+        self._size_bytes, self._file_bytes = status.dbSizeInUse, status.dbSize
         if status.dbSizeQuota > 0:
             self._quota_bytes = status.dbSizeQuota
-        elif self._size_bytes > SMALL_BYTES and abs(time.time() - self._quota_read_at) > QUOTA_S:
+        elif self._file_bytes > SMALL_BYTES and abs(time.time() - self._quota_read_at) > QUOTA_S:
             await self._read_metrics(deadline)
 
     async def _read_metrics(self, deadline: float) -> None:
@@ -90,6 +100,7 @@ class SpaceMeter:
             async with asyncio.timeout(METRICS_TIMEOUT_S):
                 page = await self._get_metrics(connection.endpoint, connection.ip)
         self._size_bytes = _gauge(page, b"mvcc_db_total_size_in_use_in_bytes") or self._size_bytes
+        self._file_bytes = _gauge(page, b"mvcc_db_total_size_in_bytes") or self._file_bytes
         self._quota_bytes = _gauge(page, b"server_quota_backend_bytes") or self._quota_bytes
         # After one lost response, a small etcd could fill up before the next attempt.
         self._quota_read_at = time.time() - (0 if page else 0.9 * QUOTA_S)

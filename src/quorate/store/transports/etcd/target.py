@@ -29,8 +29,8 @@ class EtcdCluster(StoreTarget):
         HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
         HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
         HealthReason.KEYS_NEAR_QUOTA: (
-            "pass a shorter idempotency_ttl to replicated(), compact etcd's history, or raise its "
-            "quota with --quota-backend-bytes"
+            "pass a shorter idempotency_ttl to replicated(), compact and defragment etcd, or raise "
+            "its quota with --quota-backend-bytes"
         ),
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: (
