@@ -7,9 +7,11 @@ links to the page's source, and the site turns that link into one to the page.
 from functools import cache
 from pathlib import Path
 
-from docsite import ROOT, TEMPLATES, api, catalogue, command_line, lecture, reference
+from docsite import DOCS, ROOT, TEMPLATES, api, catalogue, command_line, lecture, reference
 
 PACKAGE = ROOT / "src" / "quorate"
+PUBLIC_NAMES = DOCS / "reference/public-names.md"
+"""A committed page, which stands for the pages of the API."""
 
 
 def pages() -> dict[str, str]:
@@ -28,7 +30,7 @@ def page_for(source: Path, label: str) -> str | None:
 @cache
 def _pages_by_source() -> dict[Path, str]:
     return {
-        PACKAGE / "__init__.py": api.INDEX,
+        PUBLIC_NAMES: api.INDEX,
         PACKAGE / "cli": command_line.PAGE,
         PACKAGE / "properties": reference.PROPERTIES,
         PACKAGE / "protocols": catalogue.INDEX,

@@ -34,7 +34,7 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
         target = (source.parent / path).resolve()
         if image and target.suffix == ".svg" and THEME in (svg := target.read_text()):
             return inline(NOTICE.sub("", svg))
-        if target.is_relative_to(DOCS):
+        if target.is_relative_to(DOCS) and target != generated.PUBLIC_NAMES:
             staged = folder / target.relative_to(DOCS)
         elif target in PROJECT_PAGES:
             staged = folder / PROJECT_PAGES[target]

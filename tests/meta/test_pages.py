@@ -4,15 +4,17 @@ import re
 from collections import Counter
 from collections.abc import Container, Iterator
 from functools import cache
+from importlib import import_module
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 import pytest
 
-from docsite import DOCS, api, lecture, measurements
+from docsite import DOCS, api, generated, lecture, measurements
 from docsite.markup import notice
 from docsite.staging import stage
-from lint_docstrings import PUBLIC_MODULES
+from lint_docstrings import PUBLIC_MODULES, public_members
+from quorate import Client
 from render_pages import stale_files, update
 from support.meta.pages import generated_pages
 from support.meta.source import PACKAGE, ROOT, tracked
@@ -117,7 +119,7 @@ def test_no_generated_page_is_committed_or_has_a_dead_link() -> None:
         ("protocols", "src/quorate/protocols", "protocols/index.md"),
         ("properties", "src/quorate/properties", "reference/properties.md"),
         ("commands", "src/quorate/cli", "reference/cli.md"),
-        ("API", "src/quorate/__init__.py", "reference/api/index.md"),
+        ("API", "docs/reference/public-names.md", "reference/api/index.md"),
         ("chapter", "scripts/docsite/templates/lecture/paxos.md.jinja", "lecture/paxos.md"),
         (
             "`Client.lock`",
@@ -149,6 +151,20 @@ def test_the_page_of_conventions_lists_the_public_modules() -> None:
     paragraphs = (DOCS / "reference/conventions.md").read_text().split("\n\n")
     (listing,) = [each for each in paragraphs if "`__all__`" in each]
     assert re.findall(r"`(quorate[\w.]*)`", listing) == list(PUBLIC_MODULES)
+
+
+def test_the_page_of_public_names_has_each_public_name_and_no_other() -> None:
+    """Each module has a section, in which code is a name of that module, or `.method` of `Client`.
+    So a new, renamed or removed name fails here until the page has followed."""
+    _, *parts = re.split(r"(?m)^## (.*)\n", generated.PUBLIC_NAMES.read_text())
+    listed = {
+        f"{module}: {name}"
+        for module, text in zip(parts[::2], parts[1::2], strict=True)
+        for name in re.findall(r"`([^`]+)`", text)
+    }
+    public = {f"{it}: {name}" for it in PUBLIC_MODULES for name in import_module(it).__all__}
+    public |= {f"quorate: .{name}" for name, _ in public_members(Client)}
+    assert (sorted(public - listed), sorted(listed - public)) == ([], [])
 
 
 def test_every_section_of_the_design_that_the_source_names_exists() -> None:
