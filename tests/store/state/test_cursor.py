@@ -1,11 +1,14 @@
 """A cursor reads a range as it was, while the store changes."""
 
+import cProfile
+from itertools import islice
 from unittest import mock
 
 import pytest
 
 from quorate.store.api import messages
 from quorate.store.state import cursor
+from quorate.store.state.keyspace import Keyspace
 from support.store.state.machines import run, store_of
 
 
@@ -61,6 +64,49 @@ def test_a_cursor_at_a_past_revision_undoes_the_later_changes() -> None:
     was = list(machine.keyspace.items())
     run(machine, messages.Put(b"0", b"new"), messages.Delete(b"1"), messages.Put(b"3", b""))
     with machine.keyspace.cursor(revision=3) as chunks:
+        assert list(chunks) == [was]
+
+
+def test_a_key_that_changes_repeatedly_is_copied_as_it_first_was() -> None:
+    """Key 0 is overwritten twice, key 1 is deleted and created again, and key 10 exists only in
+    the meantime. The same must hold for a cursor that is opened later, at the earlier revision."""
+    machine = store_of(3)
+    was, revision = list(machine.keyspace.items()), machine.revision
+    with machine.keyspace.cursor() as chunks:
+        run(machine, messages.Put(b"0", b"second"), messages.Put(b"0", b"third"))
+        run(machine, messages.Delete(b"1"), messages.Put(b"1", b"again"))
+        run(machine, messages.Put(b"10", b"brief"), messages.Delete(b"10"))
+        assert list(chunks) == [was]
+    with machine.keyspace.cursor(revision=revision) as chunks:
+        assert list(chunks) == [was]
+
+
+def test_a_cursor_does_not_chase_keys_that_are_appended(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A client appends 3 keys for each chunk of 3. The 7 keys of the store still take 3 chunks."""
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
+    machine = store_of(7)
+    sizes = []
+    with machine.keyspace.cursor() as chunks:
+        for number, chunk in enumerate(islice(chunks, 10)):
+            sizes.append(len(chunk))
+            run(machine, *(messages.Put(b"new/%d/%d" % (number, i), b"") for i in range(3)))
+    assert sizes == [3, 3, 1]
+
+
+def test_an_open_cursor_costs_a_new_key_only_one_call() -> None:
+    """The 100 new keys lie between the 2 old ones, so the cursor has yet to pass them. It is told
+    of each, but does not record any."""
+
+    def calls(keyspace: Keyspace) -> int:
+        with cProfile.Profile() as profile:
+            for number in range(100):
+                keyspace.put(b"0/%d" % number, b"")
+        return sum(entry.callcount for entry in profile.getstats())
+
+    keyspace = store_of(2).keyspace
+    was = list(keyspace.items())
+    with keyspace.cursor() as chunks:
+        assert calls(keyspace) < calls(store_of(2).keyspace) + 2 * 100
         assert list(chunks) == [was]
 
 

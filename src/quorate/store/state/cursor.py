@@ -41,65 +41,71 @@ def in_chunks[T](records: Iterable[T]) -> Iterator[list[T]]:
 
 
 class Cursor:
-    """Reads the items from `start` up to, but not including, `end` (b"": no end), as they were when
-    the cursor was created.
+    """Reads the items from `start` up to, but not including, `end` (b"": no end), as they were at
+    `revision`.
 
     The cursor is copy-on-write: nothing is copied up front, and if a key changes before the cursor
     has reached it, the cursor keeps the old item. Otherwise a backup that reads account A, and then
-    account Z after a transfer from A to Z, would contain the money twice.
+    account Z after a transfer from A to Z, would contain the money twice. Items that were written
+    after the revision are skipped, so a new key needs no record.
     """
 
-    def __init__(self, items: Any, start: bytes = b"", end: bytes = b"") -> None:
+    def __init__(self, items: Any, start: bytes, end: bytes, revision: int) -> None:
         self._items = items
         self._start = start
         self._end = end
+        self._revision = revision
+        # Without this bound, the cursor would chase a client that writes keys in ascending order.
+        after_all = (items.peekitem()[0] if items else b"") + b"\0"
+        self._live_end = min(end or after_all, after_all)
         self._position: bytes | None = None  # the last key that was read
-        self._preserved: Any = SortedDict()  # old items; None if the key did not exist
+        self._preserved: Any = SortedDict()  # old items
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:
         """Save the current `item` of a key that is about to change.
 
-        The item is saved only if the cursor has yet to read that key.
+        The item is saved only if it existed at the revision, and the cursor has yet to read it.
         """
+        if item is None or item[MOD_REVISION] > self._revision:
+            return
         if key < self._start or (self._end and key >= self._end):
             return
-        if (self._position is None or key > self._position) and key not in self._preserved:
+        if self._position is None or key > self._position:
             self._preserved[key] = item
 
     def chunks(self) -> Iterator[Chunk]:
         """Yield the chunks in order. The store may change between chunks."""
         while True:
-            live_keys, last = self._next_live_keys()
+            chunk, last = self._next_live_items()
             preserved_keys, last = self._next_preserved_keys(last)
-            chunk = [
-                (key, self._items[key])
-                for key in live_keys
-                if key not in self._preserved and (last is None or key <= last)
-            ]
-            preserved = [(key, self._preserved.pop(key)) for key in preserved_keys]
-            chunk += [(key, item) for key, item in preserved if item is not None]
+            if preserved_keys:
+                chunk = [pair for pair in chunk if last is None or pair[0] <= last]
+                chunk += [(key, self._preserved.pop(key)) for key in preserved_keys]
+                chunk.sort()
             self._position = last
-            yield sorted(chunk)
+            yield chunk
             if last is None:
                 return
 
-    def _next_live_keys(self) -> tuple[list[bytes], bytes | None]:
-        """Return the next chunk of the store's current keys, and the key at which it ends.
+    def _next_live_items(self) -> tuple[Chunk, bytes | None]:
+        """Return the next chunk of the store's unchanged items, and the key at which it ends.
 
         That key is None if the chunk reaches the end of the range.
         """
         at_start = self._position is None
         remaining = self._items.irange(
-            self._start if at_start else self._position, self._end or None, (at_start, False)
+            self._start if at_start else self._position, self._live_end, (at_start, False)
         )
-        keys = []
+        keys = list(islice(remaining, CHUNK_ITEMS))
+        chunk = []
         size = 0
-        for key in islice(remaining, CHUNK_ITEMS):
-            keys.append(key)
-            size += len(key) + len(self._items[key][VALUE])
-            if size > CHUNK_BYTES:
-                return keys, key
-        return keys, keys[-1] if len(keys) == CHUNK_ITEMS else None
+        for key, item in zip(keys, map(self._items.get, keys), strict=True):
+            if item[MOD_REVISION] <= self._revision:
+                chunk.append((key, item))
+                size += len(key) + len(item[VALUE])
+                if size > CHUNK_BYTES:
+                    return chunk, key
+        return chunk, keys[-1] if len(keys) == CHUNK_ITEMS else None
 
     def _next_preserved_keys(self, last: bytes | None) -> tuple[list[bytes], bytes | None]:
         """Return the preserved keys up to `last`, and the key at which the chunk ends.
@@ -112,7 +118,7 @@ class Cursor:
             if last is not None and key > last:
                 break
             keys.append(key)
-            size += len(key) + (len(item[VALUE]) if item else 0)
+            size += len(key) + len(item[VALUE])
             if size > CHUNK_BYTES:
                 return keys, key
         return keys, last

@@ -238,7 +238,8 @@ class Keyspace:
         for key, item in self._items_at(query):
             if len(page) == limit or room <= 0:
                 return page, True
-            page.append(Item(key, *item))
+            # The constructor of a NamedTuple is a Python function, which is slow for every item.
+            page.append(tuple.__new__(Item, (key, *item)))
             room -= len(key) + len(item[VALUE])
         return page, False
 
@@ -278,10 +279,10 @@ class Keyspace:
 
         The items are as they are now, or as they were at `revision`, which must not be compacted.
         """
-        cursor = Cursor(self._items, start, end)
-        if revision is not None:
-            for key, _, _, old in self.history.after(revision):
-                cursor.preserve(key, old)
+        revision = self.revision if revision is None else revision
+        cursor = Cursor(self._items, start, end, revision)
+        for key, _, _, old in self.history.after(revision):
+            cursor.preserve(key, old)
         self._cursors.append(cursor)
         try:
             yield cursor.chunks()
