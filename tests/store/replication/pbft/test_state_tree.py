@@ -129,6 +129,42 @@ def test_a_checkpoint_hashes_what_has_changed_and_not_the_store() -> None:
     assert hashed_bytes(5_000) < 4 * hashed_bytes(100)
 
 
+def test_a_refresh_does_not_visit_the_earlier_changes_of_a_block() -> None:
+    """One large transaction fills the history's only block, with parts of 500 changes. After one
+    more change, the refresh visits only the last part, whether there are 2 parts or 10."""
+
+    def calls(changes: int) -> int:
+        store = StateMachine()
+        followed = StateTree(store)
+        for count in changes, 1:
+            for _ in range(count):
+                store.keyspace.put(b"key", b"")
+            store.keyspace.commit()
+            with cProfile.Profile() as profile:
+                followed.refresh()
+        return sum(entry.callcount for entry in profile.getstats())
+
+    assert calls(5_000) < 1.2 * calls(1_000)
+
+
+def test_a_tree_follows_a_history_whose_blocks_have_several_parts() -> None:
+    """With parts of 3 changes and blocks of 4 revisions, a refresh often continues a part, begins
+    one, or finds that a compaction has shifted the parts of the first block."""
+    draw = random.Random(0)
+    store = StateMachine()
+    followed = StateTree(store)
+    with mock.patch.multiple(state_tree, CHUNK_ITEMS=3, BLOCK_REVISIONS=4):
+        for _ in range(400):
+            for _ in range(draw.randrange(1, 5)):
+                store.keyspace.put(b"%d" % draw.randrange(5), b"")
+            store.keyspace.commit()
+            if draw.random() < 0.2:
+                revision = max(store.revision - draw.randrange(12), 1)
+                store.keyspace.history.compact(revision, keep_changes=draw.random() < 0.5)
+            if draw.random() < 0.5:
+                assert followed.refresh().digest == tree_of(store).digest
+
+
 def visit(store: StateMachine, session: int) -> None:
     """Act as a client that writes once, and leaves its session and a long result behind."""
     write(store, 1, OpenSession(), Put(b"key", b"", previous=True), session=session)

@@ -16,6 +16,7 @@ from quorate._util.type_preparation import prepared
 from quorate.store.replication.pbft import merkle
 from quorate.store.replication.pbft.merkle import Edits, InnerNode, Leaf
 from quorate.store.state.cursor import CHUNK_BYTES, CHUNK_ITEMS, StoredItem
+from quorate.store.state.history import Change
 from quorate.store.state.leases import StoredLease
 from quorate.store.state.sessions import Details, Session
 from quorate.store.state.state_machine import (
@@ -37,6 +38,7 @@ A block is stored as one record, or as several if it is larger than a chunk of a
 Undo = tuple[bytes, int, StoredItem | None]
 _Values = dict[bytes, Any]
 _HISTORY_KEY = struct.Struct(">QI")  # the block, and the part of it
+_FIRST_HISTORY_KEY = _HISTORY_KEY.pack(0, 0)
 
 
 class Table(enum.IntEnum):
@@ -166,6 +168,7 @@ class StateTree:
         self._sessions = _Chain(_values(self.tree, Table.SESSIONS))
         self._details = _Chain(_values(self.tree, Table.DETAILS))
         self._revision = self._machine.revision
+        self._known_since = self._machine.keyspace.history.known_since
 
     @property
     def backlog(self) -> int:
@@ -193,6 +196,7 @@ class StateTree:
         self._leases.clear()
         self._owned_keys.clear()
         self._revision = machine.revision
+        self._known_since = machine.keyspace.history.known_since
         self.tree = updated(
             self.tree, {table: _edits(table, changed) for table, changed in changes.items()}
         )
@@ -201,20 +205,25 @@ class StateTree:
     def _history_changes(self) -> _Values:
         """Return the records of the history that have changed since the last `refresh`.
 
-        The history changes only at its two ends, so the blocks between them are not compared.
+        The history changes only at its two ends. New changes continue the last record, and the
+        first block is rebuilt if changes were discarded. No other change is visited, because a
+        block of large transactions may have tens of thousands.
         """
         history = self._machine.keyspace.history
-        first = history.compacted // BLOCK_REVISIONS
-        last = max(self._revision // BLOCK_REVISIONS, first + 1)
-        known = history.after(history.known_since)
-        oldest = takewhile(lambda change: change[2] // BLOCK_REVISIONS == first, known)
-        ends = chain(oldest, history.after(last * BLOCK_REVISIONS - 1))
-        values = _blocks((key, revision, old) for key, _, revision, old in ends)
-        low = _HISTORY_KEY.pack(first + 1, 0)
-        high = _HISTORY_KEY.pack(last, 0)
-        blocks = _values(self.tree, Table.HISTORY)
-        present = {key: block for key, block in blocks.items() if not low <= key < high}
-        return _changes(present, values)
+        present = _values(self.tree, Table.HISTORY)
+        last = max(present, default=_FIRST_HISTORY_KEY)
+        added = _undo(history.after(self._revision))
+        wanted = _blocks(chain(present.get(last, ()), added), start=last)
+        dropped = []
+        if history.known_since != self._known_since:
+            first = history.compacted // BLOCK_REVISIONS
+            second = _HISTORY_KEY.pack(first + 1, 0)
+            known = history.after(history.known_since)
+            oldest = takewhile(lambda change: change[2] // BLOCK_REVISIONS == first, known)
+            wanted = {key: part for key, part in wanted.items() if key >= second}
+            wanted |= _blocks(_undo(oldest))
+            dropped = [key for key in present if key < second]
+        return _changes({key: present[key] for key in (*dropped, last) if key in present}, wanted)
 
     def install(self, tree: InnerNode) -> None:
         """Replace the state of the store with the state in `tree`, in one step.
@@ -336,7 +345,13 @@ def _changes(present: _Values, wanted: _Values) -> _Values:
     return changes
 
 
-def _blocks(undo: Iterable[Undo]) -> _Values:
+def _undo(changes: Iterable[Change]) -> Iterator[Undo]:
+    return ((key, revision, old) for key, _, revision, old in changes)
+
+
+def _blocks(undo: Iterable[Undo], start: bytes = _FIRST_HISTORY_KEY) -> _Values:
+    """Divide changes into records. `start` is the key of the record with which they begin."""
+    start_block, start_part = _HISTORY_KEY.unpack(start)
     blocks: _Values = {}
     for block, changes in groupby(undo, lambda change: change[1] // BLOCK_REVISIONS):
         parts: list[list[Undo]] = [[]]
@@ -348,7 +363,8 @@ def _blocks(undo: Iterable[Undo]) -> _Values:
             parts[-1].append(change)
             key, _, old = change
             size += len(key) + (len(old[0]) if old else 0)
-        blocks.update((_HISTORY_KEY.pack(block, index), part) for index, part in enumerate(parts))
+        numbered = enumerate(parts, start_part if block == start_block else 0)
+        blocks.update((_HISTORY_KEY.pack(block, index), part) for index, part in numbered)
     return blocks
 
 
