@@ -28,7 +28,7 @@ RATIO_MAX = 13
 NOISE_S = 0.01
 """A row that is cheaper than this at the usual size is compared with this time instead."""
 IDLE_S = 0.005
-"""The CPU time that idle servers use at most while `Bench.settle` sleeps once."""
+"""The CPU time that an idle server uses at most while `Bench.settle` sleeps once."""
 TIMEOUT_S = 300
 LAUNCHER = """
 import os, sys
@@ -107,6 +107,12 @@ class Bench:
         await running.enter_async_context(client.lifespan(grace=0))
         return running.aclose
 
+    def callback(self, function: Callable[..., Coroutine[Any, Any, Any]]) -> Callable[..., Any]:
+        """Return a coroutine function of a scenario in the form that the client can call."""
+        if self.interface is Interface.ASYNC:
+            return function
+        return lambda *args: run_blocking(function(*args))
+
     async def next(self, events: Any) -> Any:
         return await anext(events) if self.interface is Interface.ASYNC else next(events)
 
@@ -122,7 +128,7 @@ class Bench:
     async def settle(self) -> None:
         """Wait for the servers' work in the background, such as a snapshot after many writes."""
         before_s = -math.inf
-        while (used_s := sum(map(cpu_s, self.servers))) - before_s > IDLE_S:
+        while (used_s := sum(map(cpu_s, self.servers))) - before_s > IDLE_S * len(self.servers):
             before_s = used_s
             await self.sleep(0.3)
 

@@ -128,6 +128,29 @@ async def jobs(bench: Bench, n: int) -> None:
         await resolve(stop())
 
 
+@scenario(10, *BOTH)
+async def job_runs(bench: Bench, n: int) -> None:
+    """runs of one job, each of which must cost the same however many came before it"""
+    client, runs = await bench.client(), []
+
+    def job(run: Any) -> None:
+        runs.append(run)
+
+    client.every(3600, name="job", run_at_start=True, ttl=TIMEOUT_S)(job)
+    await bench.start(client)
+    await bench.until(lambda: runs)
+    with bench.row("trigger, and run"):
+        for number in range(1, n + 1):
+            await resolve(client.jobs.trigger("job"))
+            await bench.until(lambda: len(runs) > number)  # noqa: B023
+    with bench.row("jobs.runs()"):
+        assert await resolve(client.jobs.runs("job"))
+    if bench.interface is Interface.CLIENT:
+        bench.interface = Interface.COMMAND
+        bench.command("jobs show job")
+        bench.command("jobs trigger job")
+
+
 @scenario(25, *BOTH)
 async def shards(bench: Bench, n: int) -> None:
     """shards of one job"""

@@ -1,5 +1,6 @@
 """The outbox, the fence and atomic commit, on real databases and in Django."""
 
+import contextlib
 import logging
 import sqlite3
 from collections.abc import Callable
@@ -20,17 +21,49 @@ FAILED = 120
 BACKOFF_MS = 3_600_000
 
 
-async def start_servers(bench: Bench) -> dict[str, Callable[[], Any]]:
-    """Return a function that connects to PostgreSQL, and one that connects to MariaDB."""
+async def start_servers(bench: Bench) -> dict[str, Any]:
+    """Return a `Database` in PostgreSQL, and one in MariaDB."""
     from support.servers.mariadb import MariaDB
     from support.servers.postgres import Postgres
 
-    connects = {}
+    databases = {}
     for name, kind in ("PostgreSQL", Postgres), ("MariaDB", MariaDB):
         server = await bench.enter(kind())
-        connects[name] = server.create_database().connect
+        databases[name] = server.create_database()
         server.port = bench.watch(server.pid, server.port)
-    return connects
+    return databases
+
+
+@scenario(10, *BOTH)
+async def fenced_transactions(bench: Bench, n: int) -> None:
+    """transactions with a fence and no other statement"""
+    from support.servers.drivers import DRIVERS
+
+    urls = {name: database.url() for name, database in (await start_servers(bench)).items()}
+    urls["SQLite"] = "sqlite:///fence.db"
+    drivers = ["psycopg", "pymysql", "sqlite3"]
+    if bench.interface is Interface.ASYNC:
+        drivers = ["psycopg-async", "aiomysql", "aiosqlite"]
+    client = await bench.client()
+
+    async def commit_fence(db: Any, lock: Any) -> None:
+        await resolve(quorate.fence(db, lock))
+        await resolve(db.commit())
+
+    for (name, url), driver in zip(urls.items(), drivers, strict=True):
+        db = await bench.enter(DRIVERS[driver].connect(url, True))
+        await resolve(quorate.create_fence(db))
+        await resolve(db.commit())
+        lock = await bench.enter(client.lock(name, ttl=TIMEOUT_S))
+        await commit_fence(db, lock)  # loads the modules
+        with bench.row(f"one holder on {name}"):
+            for _ in range(n):
+                await commit_fence(db, lock)
+        with bench.row(f"a new holder each time on {name}"):
+            for _ in range(n):
+                async with contextlib.AsyncExitStack() as stack:
+                    lock = await bench.enter(client.lock("brief", ttl=TIMEOUT_S), stack)
+                    await commit_fence(db, lock)
 
 
 @scenario(50, *BOTH)
@@ -39,7 +72,7 @@ async def outbox(bench: Bench, n: int) -> None:
     logging.disable()
     connects = {"SQLite": partial(sqlite3.connect, "outbox.db")}
     if bench.interface is Interface.CLIENT:
-        connects |= await start_servers(bench)
+        connects |= {name: it.connect for name, it in (await start_servers(bench)).items()}
     for name, connect in connects.items():
         await relay_after_outage(bench, n, name, connect)
 
@@ -101,7 +134,8 @@ async def atomic_commit(bench: Bench, n: int) -> None:
     """transactions across PostgreSQL and MariaDB, or files in one transaction"""
     from benchmarks import commit
 
-    connects, client = await start_servers(bench), await bench.client()
+    connects = {name: it.connect for name, it in (await start_servers(bench)).items()}
+    client = await bench.client()
     customer = commit.Customer(0, *(connect() for connect in connects.values()))
     for db in customer[1:]:
         db.cursor().execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT)")
@@ -119,6 +153,12 @@ async def atomic_commit(bench: Bench, n: int) -> None:
         with bench.row("transfers", peer=peer):
             for _ in range(n):
                 transfer(customer)
+    with bench.row("transfers with a key"):
+        for number in range(n):
+            with coordinator.transaction(key=f"transfer {number}") as transaction:
+                transaction.enlist(customer.postgres)
+                transaction.enlist(customer.mariadb)
+                customer.move_money()
     with bench.row("10n files and a row"), coordinator.transaction() as transaction:
         staged = transaction.enlist(files)
         for number in range(10 * n):

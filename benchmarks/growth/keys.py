@@ -85,6 +85,31 @@ async def writes(bench: Bench, n: int) -> None:
                 await resolve(call(number))
 
 
+# The commit can check a range of 4,000 keys that it also rewrites.
+@scenario(300, *BOTH)
+async def atomic_functions(bench: Bench, n: int) -> None:
+    """keys in a range that each of 10 calls reads"""
+    client = await bench.client()
+    await fill(client, n)
+
+    async def count(t: Any) -> None:
+        t.put("total", await resolve(client.count(prefix="k/")))
+
+    async def read(t: Any) -> None:
+        t.put("total", len(await resolve(client.range(prefix="k/"))))
+
+    async def rewrite(t: Any) -> None:
+        for item in await resolve(client.range(prefix="k/")):
+            t.put(item.key, item.value)
+
+    jobs = {"count, and write one key": count, "read, and write one key": read, "rewrite": rewrite}
+    for job, function in jobs.items():
+        call = client.atomic(bench.callback(function))
+        with bench.row(job):
+            for _ in range(10):
+                await resolve(call())
+
+
 @scenario(30, *BOTH)
 async def watches(bench: Bench, n: int) -> None:
     """watches, each with a prefix of its own"""
@@ -144,5 +169,6 @@ async def other_stores(bench: Bench, n: int) -> None:
         writer = await bench.client()
         with bench.row(f"put all on {name}"):
             await fill(writer, n)
+            await bench.settle()  # a write returns before the slowest replicas have applied it
         with bench.row(f"connect and range on {name}"):
             assert len((await bench.client()).range(prefix="k/")) == n

@@ -48,3 +48,7 @@ class Tally:
     @quorate.command
     def add(self) -> None:
         self.count += 1
+
+    @quorate.command
+    def add_all(self, orders: list[Order]) -> None:
+        self.count += len(orders)

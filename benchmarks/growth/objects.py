@@ -95,6 +95,7 @@ async def calls(bench: Bench, n: int) -> None:
     jobs = {
         "call": lambda _: tally.call(Tally.add),
         "call_idempotent": lambda key: tally.call_idempotent(key, Tally.add),
+        "retry of call_idempotent": lambda key: tally.call_idempotent(key, Tally.add),
         "submit to a state machine": lambda _: machine.submit(b"1"),
     }
     for job, call in jobs.items():
@@ -105,3 +106,29 @@ async def calls(bench: Bench, n: int) -> None:
         for key in map(str, range(n)):
             last = await resolve(shop.call_tentative(Shop.add, key))
         await resolve(shop.wait_committed(last.number))
+
+
+@scenario(200, *BOTH)
+async def keyed_calls(bench: Bench, n: int) -> None:
+    """records in the argument of each of 10 calls"""
+    client, orders = await bench.client(), list(shop_of(n).orders.values())
+    tally = await bench.enter(client.replicated("tally", Tally))
+    await resolve(tally.call_idempotent("loads the modules", Tally.add_all, orders[:1]))
+    with bench.row("without a key"):
+        for _ in range(10):
+            await resolve(tally.call(Tally.add_all, orders))
+    for job in "with a key", "retry":
+        with bench.row(job):
+            for key in map(str, range(10)):
+                await resolve(tally.call_idempotent(key, Tally.add_all, orders))
+    assert await resolve(tally.read(lambda it: it.count)) == 1 + 20 * n
+
+
+@scenario(100, Interface.COMMAND)
+async def keyed_commands(bench: Bench, n: int) -> None:
+    """idempotency keys of one object"""
+    tally = await bench.enter((await bench.client()).replicated("tally", Tally))
+    for key in map(str, range(n)):
+        tally.call_idempotent(key, Tally.add)
+    bench.command("objects show tally")
+    bench.command("objects call tally benchmarks.growth.model:Tally.add", job="objects call")
