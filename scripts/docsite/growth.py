@@ -6,6 +6,7 @@ from docsite.results import Row, grouped, load_result
 
 HEADINGS = "job", "CPU time (ms)", "ratio", "asyncio", "trips", "MiB"
 KNOWN_CAUSES = {
+    "put all": "only the larger size fills enough of the log for the replica to write snapshots",
     "put all on PBFT": "in a larger Merkle tree, changes share fewer of the nodes that are hashed",
 }
 """The jobs whose cost outgrows their input by design, on any machine."""
@@ -38,7 +39,7 @@ def _cause(row: Row) -> str:
         return KNOWN_CAUSES[row["job"]]
     times = zip(row["cpu_s"], row.get("gc_s", [0, 0]), strict=True)
     if not is_too_steep(row | {"cpu_s": [cpu_s - gc_s for cpu_s, gc_s in times]}):
-        return "without the caller's garbage collections, the ratio is within the limit"
+        return "the excess is the caller's garbage collections, which take longer in a large heap"
     return "the recorded figures do not show the cause"
 
 

@@ -5,6 +5,7 @@ import pytest
 from benchmarks.growth.__main__ import measure
 from benchmarks.growth.bench import SCENARIOS, Interface, is_too_steep
 from docsite import growth
+from docsite.markup import fill
 from quorate.store.replication.pbft.checkpoints import BACKLOG_RECORDS_MAX
 
 
@@ -57,3 +58,18 @@ def test_the_page_blames_the_collector_only_if_the_figures_do(
     parts = growth.parts()
     assert cause in str(parts["causes"])
     assert "| range | 1,000 → 10,000 | 10.0 | **16.0** | 1 | 0 |" in str(parts["table"])
+
+
+@pytest.mark.parametrize(("larger_s", "is_listed"), [(10, False), (16, True)])
+def test_the_page_lists_a_job_only_if_it_is_too_steep(
+    larger_s: float, is_listed: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The page must be well-formed whether a new result has a steep row or none."""
+    row = {"scenario": "keys", "subject": "keys", "sizes": [1, 10], "job": "range", "power": 1}
+    row |= {"is_peer": False, "through": "Client", "gc_s": [0, 0], "trips": [1, 1], "mib": [0, 0]}
+    result = {"rows": [row | {"cpu_s": [1, larger_s]}]}
+    monkeypatch.setattr(growth, "load_result", lambda _: result)
+    page = fill("measurements/growth.md", measured=str, **growth.parts())
+    assert ("\n- “range” of `keys`" in page) == is_listed
+    assert "\n\n## All jobs" in page
+    assert "\n\n\n" not in page
