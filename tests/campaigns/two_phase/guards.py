@@ -280,7 +280,9 @@ GUARDS = {
         (Commit, "_is_remembered", returns(True)), forgotten_at(Step.DECIDED), FORGETTING
     ),
     "A committed key is not applied again": Guard(
-        (Branch, "insert_key", returns(True)), key_is_used_again, WITH_KEYS
+        (Branch, "key_insertion", returns("DELETE FROM quorate_keys WHERE false")),
+        key_is_used_again,
+        WITH_KEYS,
     ),
     "A committed key may be another call's": Guard(
         (Commit, "_has_committed_key", replaced_by(takes_any_key_for_its_own)),

@@ -16,7 +16,7 @@ from quorate.sql.two_phase.ids import TransactionId
 LOST = ConnectionResetError()
 STEPS: dict[str, Callable[[Branch], object]] = {
     "begin": lambda branch: branch.begin(Timeouts(1, 1)),
-    "insert_key": lambda branch: branch.insert_key("k1", retention_s=1),
+    "insert_key": lambda branch: branch.insert_key("INSERT"),
     "verify": Branch.verify,
     "prepare": lambda branch: branch.prepare(TransactionId(1, "a", 1)),
     "wait_for_vote": Branch.wait_for_vote,
@@ -120,8 +120,8 @@ def test_a_closed_connection_is_discarded_and_not_begun() -> None:
 
 def test_a_key_is_inserted_unless_it_is_a_duplicate() -> None:
     branch = branch_in(State.ACTIVE)
-    branch.dialect.sql.execute_raw.side_effect = [[], errors.UniqueViolation()]
-    assert [branch.insert_key("k1", retention_s=1) for _ in range(2)] == [True, False]
+    branch.dialect.execute.side_effect = [[], errors.UniqueViolation()]
+    assert [branch.insert_key("INSERT") for _ in range(2)] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -139,9 +139,9 @@ def test_a_failure_to_insert_a_key_is_raised(
     error: BaseException, raised: type[BaseException], after: State
 ) -> None:
     branch = branch_in(State.ACTIVE)
-    branch.dialect.sql.execute_raw.side_effect = error
+    branch.dialect.execute.side_effect = error
     with pytest.raises(raised):
-        branch.insert_key("k1", retention_s=1)
+        branch.insert_key("INSERT")
     assert branch.state is after
 
 

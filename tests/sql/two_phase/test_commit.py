@@ -66,7 +66,7 @@ def test_each_commit_is_one_write_and_leaves_the_connections_as_they_were(
     assert not one.autocommit
 
 
-@pytest.mark.parametrize(("key", "expected"), [(None, (5, 4, 9)), ("order 7", (7, 5, 11))])
+@pytest.mark.parametrize(("key", "expected"), [(None, (5, 4, 9)), ("order 7", (5, 4, 11))])
 def test_the_number_of_round_trips(
     accounts: Accounts,
     coordinator: Coordinator,
@@ -74,7 +74,12 @@ def test_the_number_of_round_trips(
     key: str | None,
     expected: tuple[int, int, int],
 ) -> None:
-    """In PostgreSQL, MariaDB and MySQL. One of them in each is the application's UPDATE."""
+    """The numbers are for PostgreSQL, MariaDB and MySQL.
+
+    A branch begins, runs the application's UPDATE, prepares and commits. PostgreSQL is also asked
+    whether the branch has written. The key is sent with the first request, except to MySQL, which
+    takes one statement at a time.
+    """
     requests: Counter[int] = Counter()
     take_cut = Wire._take_cut
 

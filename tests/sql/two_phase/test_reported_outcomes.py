@@ -177,7 +177,7 @@ def test_a_key_that_cannot_be_inserted_is_no_doubt(
     with pytest.raises(DatabaseUnsuitable), coordinator.transaction(key="order 7") as tx:
         tx.enlist(read_only)
     with (
-        after("database_id", broken.close, Branch),
+        after("key_insertion", broken.close, Branch),
         pytest.raises(Aborted),
         coordinator.transaction(key="order 7") as tx,
     ):
@@ -237,13 +237,17 @@ async def transfer(coordinator: Coordinator, engines: Any, account: int = 0) -> 
 def test_a_connection_that_breaks_in_a_transaction_leaves_its_pool(
     accounts: Accounts, coordinator: Coordinator, driver: str
 ) -> None:
+    """The connections are cut before the key is sent, before the vote, and before PREPARE."""
+    # psycopg sends the key together with BEGIN.
+    before_key = "key_insertion" if driver == "psycopg" else "database_id"
+
     async def main() -> None:
         async with async_engines(accounts, driver) as engines:
             await transfer(coordinator, engines)
-            for owner, step in (Branch, "database_id"), (Branch, "examine"), (Commit, "_writers"):
+            for owner, step in (Branch, before_key), (Branch, "examine"), (Commit, "_writers"):
                 with after(step, lambda: cut(accounts), owner), pytest.raises(Aborted):
                     await transfer(coordinator, engines)
-                if step == "database_id":  # the connection to MariaDB was idle in its pool
+                if step == before_key:  # the connection to MariaDB was idle in its pool
                     with pytest.raises(Aborted):
                         await transfer(coordinator, engines)
                 await transfer(coordinator, engines)

@@ -53,14 +53,18 @@ class Branch:
         self.dialect = dialect_of(connection)
         self._sql = self.dialect.sql
 
-    def begin(self, timeouts: Timeouts) -> None:
-        """Begin the branch. If the connection is unsuitable, it is left untouched."""
+    def begin(self, timeouts: Timeouts, key_insertion: str = "") -> None:
+        """Begin the branch. If the connection is unsuitable, it is left untouched.
+
+        A `key_insertion` may be sent in the same request. Call `database_id` and `insert_key` next,
+        which report the result in either case.
+        """
         try:
             # Drivers keep the last status of a closed connection. It would be rejected as "already
             # in a transaction", go back to its pool untouched, and fail every later transaction.
             if is_closed(self._sql.driver_connection):
                 raise ConnectionError("an enlisted connection is closed")
-            self.dialect.begin(self.name, timeouts)
+            self.dialect.begin(self.name, timeouts, key_insertion)
         except DatabaseUnsuitable:
             self.state = State.ENDED
             raise
@@ -80,19 +84,23 @@ class Branch:
         with self._own_statements():
             return self.dialect.database_id()
 
-    def insert_key(self, *ids: str, retention_s: float) -> bool:
-        """Insert an idempotency key, and any `KeyedCall`. Return False if it is already committed.
-
-        If a concurrent transaction has inserted the same key, this waits for it to end, and raises
-        KeyLocked if that takes too long.
-        """
+    def key_insertion(self, *ids: str, retention_s: float) -> str:
+        """Return the statement that inserts an idempotency key, and the rows of any `KeyedCall`."""
         expiry = (
             f"{self.dialect.now} + {EXPIRY_OFFSET + math.ceil(min(retention_s, EXPIRY_OFFSET))}"
         )
         rows = ", ".join(f"('{id}', {expiry})" for id in ids)
+        return f"INSERT INTO quorate_keys (id, created) VALUES {rows}"
+
+    def insert_key(self, key_insertion: str) -> bool:
+        """Execute the result of `key_insertion`. Return False if the key is already committed.
+
+        If a concurrent transaction has inserted the same key, the statement waits for it to end.
+        This raises KeyLocked if that takes too long.
+        """
         try:
             with self._own_statements():
-                self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES {rows}")
+                self.dialect.execute(key_insertion)
         except Exception as error:
             if error_code(error) == self.dialect.duplicate_key:
                 return False
