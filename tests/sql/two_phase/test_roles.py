@@ -131,6 +131,20 @@ def test_the_roles_agree_through_a_pooler(shop: Shop, postgres_server: Postgres,
     assert shop.state() == COMMITTED
 
 
+def test_a_key_is_found_through_a_pooler(shop: Shop, postgres_server: Postgres) -> None:
+    """The key is inserted in the request that begins the branch. The second insertion fails."""
+    repeated = []
+    with PgBouncer(postgres_server, pool_mode="transaction") as pooler:
+        url = role_url(shop.database, pooler.port)
+        coordinator = shop.coordinator(url)
+        with psycopg.connect(url) as connection:
+            for key in "order 7", "order 7", "order 8":
+                with coordinator.transaction(key=key) as tx:
+                    tx.enlist(connection)
+                repeated.append(tx.repeated)
+    assert repeated == [False, True, False]
+
+
 def test_recovery_that_is_denied_is_reported_until_the_branch_has_ended(
     shop: Shop, caplog: pytest.LogCaptureFixture
 ) -> None:
