@@ -8,7 +8,6 @@ import pytest
 
 from quorate.store.api import messages
 from quorate.store.state import cursor
-from quorate.store.state.keyspace import Keyspace
 from support.store.state.machines import run, store_of
 
 
@@ -93,21 +92,31 @@ def test_a_cursor_does_not_chase_keys_that_are_appended(monkeypatch: pytest.Monk
     assert sizes == [3, 3, 1]
 
 
-def test_an_open_cursor_costs_a_new_key_only_one_call() -> None:
-    """The 100 new keys lie between the 2 old ones, so the cursor has yet to pass them. It is told
-    of each, but does not record any."""
+def test_a_new_key_costs_no_more_within_the_range_of_a_cursor_than_outside() -> None:
+    """The 100 new keys lie between the old keys 0 and 1. To record each of them would take at least
+    100 further calls."""
 
-    def calls(keyspace: Keyspace) -> int:
-        with cProfile.Profile() as profile:
-            for number in range(100):
-                keyspace.put(b"0/%d" % number, b"")
+    def calls(start: bytes) -> int:
+        keyspace = store_of(2).keyspace
+        was = list(keyspace.items(start))
+        with keyspace.cursor(start) as chunks:
+            with cProfile.Profile() as profile:
+                for number in range(100):
+                    keyspace.put(b"0/%d" % number, b"")
+            assert list(chunks) == [was]
         return sum(entry.callcount for entry in profile.getstats())
 
-    keyspace = store_of(2).keyspace
-    was = list(keyspace.items())
-    with keyspace.cursor() as chunks:
-        assert calls(keyspace) < calls(store_of(2).keyspace) + 2 * 100
-        assert list(chunks) == [was]
+    assert calls(b"0") < calls(b"1") + 100
+
+
+def test_a_chunk_with_an_old_item_keeps_its_last_key(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The first chunk has the keys 0 to 2, of which only key 1 has changed."""
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
+    machine = store_of(5)
+    was = list(machine.keyspace.items())
+    with machine.keyspace.cursor() as chunks:
+        run(machine, messages.Put(b"1", b"new"))
+        assert list(chunks) == [was[:3], was[3:]]
 
 
 def test_a_closed_cursor_keeps_no_further_items() -> None:
