@@ -30,8 +30,8 @@ Observation = tuple[Any, ...]
 """A `Check`, a part, and then the objects to which that part referred when it was decoded."""
 _Observer = Callable[[Any], Observation]
 
-SHORT_LIST_MAX = 4
-"""A list of up to this many items has a check for its length, which needs no inner loop."""
+SHORT_LENGTH_MAX = 8
+"""A container of up to this many items has a check for its length, which needs no inner loop."""
 
 _IMMUTABLE_COLLECTIONS = tuple, frozenset
 _SCALARS = frozenset({type(None), bool, int, float, str, bytes, type})
@@ -43,13 +43,16 @@ class Check:
     Args:
         count: How many objects an observation has. The conditions call them `seen0`, `seen1`, ...
         conditions: Expressions, of which one is true if `part` has changed.
+        setup: A statement that runs before the conditions. It may fail if `part` has changed.
         is_immutable: Whether only `object.__setattr__` can change such a part.
 
     Attributes:
         changed_parts: Takes observations, and returns the parts that differ from them.
     """
 
-    def __init__(self, count: int, conditions: list[str], *, is_immutable: bool = False) -> None:
+    def __init__(
+        self, count: int, conditions: list[str], *, setup: str = "", is_immutable: bool = False
+    ) -> None:
         self.is_immutable = is_immutable
         names = "".join(f", seen{index}" for index in range(count))
         source = f"""
@@ -57,9 +60,10 @@ def changed(observations):
     found = []
     for _, part{names} in observations:
         try:
+            {setup}
             if {" or ".join(conditions)}:
                 found.append(part)
-        except AttributeError:  # an attribute was deleted
+        except (AttributeError, ValueError):  # an attribute was deleted, or the length differs
             found.append(part)
     return found
 """
@@ -109,12 +113,18 @@ def _expression_for(attribute: str) -> str:
     return f"getattr(part, {attribute!r})"  # a generated class can have a field such as "from"
 
 
-def _short_list_check(length: int) -> Check:
-    items = [f"part[{index}] is not seen{index}" for index in range(length)]
-    return Check(length, [f"len(part) != {length}", *items])
+@functools.cache
+def _short_check(length: int, *views: str) -> Check:
+    """Return the check of a container for which each of the expressions `views` has this length."""
+    names = [f"item{index}" for index in range(length * len(views))]
+    setup = "; ".join(
+        f"[{', '.join(names[number * length : (number + 1) * length])}] = {view}"
+        for number, view in enumerate(views)
+    )
+    conditions = [f"{name} is not seen{index}" for index, name in enumerate(names)]
+    return Check(len(names), conditions or ["False"], setup=setup)
 
 
-_SHORT_LISTS = [_short_list_check(length) for length in range(SHORT_LIST_MAX + 1)]
 _MEMBERS_DIFFER = ["len(part) != len(seen0)", "seen0 and any(map(is_not, part, seen0))"]
 _VALUES_DIFFER = "seen1 and any(map(is_not, part.values(), seen1))"
 _COLLECTION = Check(1, _MEMBERS_DIFFER)
@@ -150,12 +160,14 @@ def _observer_of(cls: Any) -> _Observer | None:
 
 
 def _observe_collection(part: Any) -> Observation:
-    if type(part) is list and len(part) <= SHORT_LIST_MAX:
-        return _SHORT_LISTS[len(part)], part, *part
+    if len(part) <= SHORT_LENGTH_MAX:
+        return _short_check(len(part), "part"), part, *part
     return _COLLECTION, part, tuple(part)
 
 
 def _observe_mapping(part: Any) -> Observation:
     if type(part) is defaultdict:
         return _DEFAULTDICT, part, tuple(part), tuple(part.values()), part.default_factory
+    if len(part) <= SHORT_LENGTH_MAX:
+        return _short_check(len(part), "part", "part.values()"), part, *part, *part.values()
     return _MAPPING, part, tuple(part), tuple(part.values())
