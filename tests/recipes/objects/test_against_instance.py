@@ -87,6 +87,17 @@ def overwrite_all(new: Callable[[Number], Any]) -> Callable[..., None]:
     return action
 
 
+def search_and_append(lists: Any, _: str, value: Number) -> None:
+    min(lists.values(), key=len).append(value)
+
+
+def replace_during_a_loop(lists: Any, key: str, value: Number) -> None:
+    for numbers in lists.values():
+        numbers.append(value)
+        if key in lists and lists[key] is not numbers:
+            lists[key] = []
+
+
 Actions = dict[str, Callable[[Any, str, Number], Any]]
 COMMON: Actions = {"fail": fail, "return": lambda it, k, v: it}
 CONTAINER: Actions = COMMON | {
@@ -147,14 +158,18 @@ ORDERS = of_dict(lambda v: Order(Line(v))) | {
     name: lambda it, k, v, action=action: action(it.setdefault(k, Order()), k, v)
     for name, action in ORDER.items()
 }
-APPEND: Actions = {"append": lambda it, k, v: it[k].append(v)}
+LISTS: Actions = {
+    "append": lambda it, k, v: it[k].append(v),
+    "search and append": search_and_append,
+    "replace during a loop": replace_during_a_loop,
+}
 ACTIONS: dict[str, Actions] = {
     "lazy": of_dict(lambda v: v),
     "orders": ORDERS,
-    "lists": of_dict(lambda v: [v]) | APPEND,
+    "lists": of_dict(lambda v: [v]) | LISTS,
     "plain": of_dict(lambda v: v),
     "plain_orders": ORDERS,
-    "groups": of_mapping(lambda v: [v]) | APPEND,
+    "groups": of_mapping(lambda v: [v]) | LISTS,
     "order": COMMON | ORDER,
     "numbers": SEQUENCE | {"sort": lambda it, k, v: it.sort()},
     "recent": SEQUENCE
@@ -230,11 +245,23 @@ def one_by_one(name: str, *actions: str, value: Number = 1) -> Batches:
     return [[[Step(name, action, "b", value)]] for action in actions]
 
 
+def after_searches(*actions: str) -> Batches:
+    """Return batches that add two lists, search five times, and then run these actions.
+
+    After the searches, a command takes all items at once. An odd number of batches uses the cache.
+    """
+    fill = [Step("lists", "set", key) for key in "ab"]
+    searches = [[Step("lists", "list the items")]] * 5
+    return [[fill], [[]], [*searches, [Step("lists", action, "b") for action in actions]]]
+
+
 @pytest.mark.slow
 @settings(max_examples=settings().max_examples // 3)  # each example starts a store
 @given(batches())
 @example(one_by_one("lazy", "get", "set", "move to the end", "pop an item", value=True))
 @example(one_by_one("plain", "get", "set", "move to the end", "pop an item", value=True))
 @example(one_by_one("lazy", "get", "list backwards", "assign the reverse", "clear"))
+@example(after_searches("search and append", "search and append"))
+@example(after_searches("replace during a loop"))
 def test_random_commands_behave_as_on_an_instance(batches: Batches) -> None:
     compare_with_instance(batches)

@@ -5,9 +5,10 @@ import functools
 import operator
 import random
 from collections import defaultdict, deque
-from collections.abc import Callable
+from collections.abc import Callable, MutableMapping
 from copy import deepcopy
 from decimal import Decimal
+from itertools import islice
 from typing import Any
 
 import pytest
@@ -16,7 +17,9 @@ from quorate import UsageError
 from quorate.recipes.codec.change_detection import Check
 from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.fields import alignment, decoded_items, mapping_field
+from quorate.recipes.objects.fields import alignment, decoded_items, lazy_mapping, mapping_field
+from quorate.recipes.objects.fields.item_cache import ItemCache
+from quorate.recipes.objects.fields.lazy_mapping import LazyMapping
 from support.recipes.boards import (
     ALL_CONTAINERS,
     RECORDS,
@@ -52,6 +55,16 @@ def change_notes(notes: list[Any], draw: random.Random) -> None:
         ]
 
 
+def replace_during_a_loop(board: Any, position: int, new: Any, draw: random.Random) -> None:
+    """Change each task in a loop, and replace the last task when the loop is at `position`."""
+    tasks = board.tasks
+    last = -1 if type(tasks) is list else next(reversed(tasks))
+    for index, task in enumerate(tasks_of(board)):
+        if index == position:
+            tasks[last] = new
+        change_notes(notes_of(task), draw)
+
+
 def act(board: Any, record: Any, seed: int) -> str:
     """Take a few random steps, and return what they have seen."""
     draw, seen = random.Random(seed), []
@@ -61,7 +74,7 @@ def act(board: Any, record: Any, seed: int) -> str:
         if type(tasks) is not list and key not in tasks:
             tasks[key] = new
             continue
-        match draw.randrange(13):
+        match draw.randrange(17):
             case 0 | 1:
                 seen.append(repr(list(tasks_of(board))))
             case 2 | 3:
@@ -87,6 +100,12 @@ def act(board: Any, record: Any, seed: int) -> str:
                 board.tasks[key] = board.tasks.pop(key)
             case 11:
                 raise ZeroDivisionError
+            case 12 | 13:
+                found = next(islice(tasks_of(board), key, None), new)
+                change_notes(notes_of(found), draw)
+                seen.append(repr(list(tasks_of(board))))
+            case 14 | 15:
+                replace_during_a_loop(board, key, new, draw)
     return repr(seen)
 
 
@@ -131,6 +150,8 @@ def set_caching(patch: pytest.MonkeyPatch, *, is_cached: bool) -> None:
     patch.setattr(instance, "CACHED_FIELD_BYTES", limit)
     patch.setattr(mapping_field, "UNCACHED_ITEMS_MAX", limit)
     patch.setattr(alignment, "CHUNK_LENGTH", 4)
+    for module in lazy_mapping, mapping_field:  # a loop gets 2 of the 6 tasks one by one
+        patch.setattr(module, "FULL_SCAN_DIVISOR", 3)
 
 
 @pytest.mark.parametrize("is_cached", [True, False], ids=["cached", "uncached"])
@@ -159,3 +180,53 @@ def test_a_control_that_compares_with_equality_fails(
     check = Check(1, ["part != seen0"])
     with pytest.raises(AssertionError):
         compare(container, Task, seed=0)
+
+
+def evict_the_commands_own_changes(patch: pytest.MonkeyPatch) -> None:
+    """A search takes an item that an earlier search has returned for one that has leaked."""
+    evict_changed = ItemCache.evict_changed
+
+    def keeping_nothing(*args: Any, is_read: bool, keep: object = ()) -> Any:
+        return evict_changed(*args, is_read=is_read)
+
+    patch.setattr(ItemCache, "evict_changed", keeping_nothing)
+
+
+def forget_what_a_search_has_returned(patch: pytest.MonkeyPatch) -> None:
+    """The items that a search takes at once do not count as loaded, and so are never written."""
+    load_all = mapping_field.MappingField.load_all
+
+    def forgetting(field: Any) -> Any:
+        loaded, cache = field._loaded, load_all(field)
+        field._loaded = loaded
+        return cache
+
+    patch.setattr(mapping_field.MappingField, "load_all", forgetting)
+
+
+def ignore_assignments_during_a_loop(patch: pytest.MonkeyPatch) -> None:
+    """A loop returns an item that has been replaced, so the command changes the wrong one."""
+    patch.setattr(LazyMapping, "_interrupt_loops", lambda _: None)
+
+
+@pytest.mark.parametrize(
+    "plant",
+    [
+        evict_the_commands_own_changes,
+        forget_what_a_search_has_returned,
+        ignore_assignments_during_a_loop,
+    ],
+)
+def test_a_control_that_loses_a_change_in_a_search_fails(
+    plant: Callable[[pytest.MonkeyPatch], None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The seeds are those with which the comparison above always runs: one for each record."""
+
+    def compare_all() -> None:
+        for seed, record in enumerate(RECORDS):
+            compare(MutableMapping, record, seed)
+
+    set_caching(monkeypatch, is_cached=True)
+    plant(monkeypatch)
+    with pytest.raises(AssertionError):
+        compare_all()

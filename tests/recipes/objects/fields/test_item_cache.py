@@ -18,10 +18,13 @@ import pydantic
 import pytest
 
 from quorate import IncompatibleVersion, InvalidType, UsageError
+from quorate.recipes.codec.change_detection import SHORT_LENGTH_MAX
 from quorate.recipes.codec.records import RecordConverter, TypedDictionary
+from quorate.recipes.objects.commit import workspace as workspace_module
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.fields import item_cache, read_view
+from quorate.recipes.objects.fields import item_cache, lazy_mapping, mapping_field, read_view
 from quorate.recipes.objects.fields.item_cache import ItemCache
+from quorate.recipes.objects.fields.mapping_field import MappingField
 from quorate.recipes.objects.schema.stored_schema import SCHEMA_FIELD
 from support.client.helpers import spy
 from support.recipes.boards import (
@@ -82,7 +85,99 @@ def holding(**fields: tuple[Any, Callable[[], Any]]) -> Process:
     return Process(make_dataclass("Holder", specs))
 
 
+def searching(process: Process | None = None) -> Process:
+    """Return a process whose commands take all items of a `MutableMapping` at once.
+
+    Each full search earns a credit of two thirds of the items, and more than all are needed.
+    """
+    process = process or warm(MutableMapping)
+    process.call(count_notes), process.call(count_notes)
+    return process
+
+
+@contextlib.contextmanager
+def checking(*, individually: int, all_at_once: int) -> Iterator[None]:
+    """Assert how many single items a command checks before using them, and how often all."""
+    with (
+        spy(mapping_field, "changed_items") as single,
+        spy(ItemCache, "update") as update,
+    ):
+        yield
+    assert (single.call_count, update.call_count) == (individually, all_at_once)
+
+
 # Costs.
+
+
+FIRST = COUNT // lazy_mapping.FULL_SCAN_DIVISOR
+"""How many items each loop loads one by one."""
+
+
+@pytest.mark.parametrize(
+    "search",
+    [
+        lambda tasks: list(tasks.values()),
+        lambda tasks: list(tasks.items()),
+        lambda tasks: [tasks[key] for key in tasks],
+        lambda tasks: [list(tasks.values()) for _ in range(3)],
+        lambda tasks: (tasks.update({-1: Task()}), list(tasks.values())),
+    ],
+)
+def test_a_search_of_a_command_checks_only_its_first_items_individually(search: Function) -> None:
+    """The other 194 of the 200 items are checked together, however often the command searches."""
+    process = searching()
+    with checking(individually=FIRST, all_at_once=1):
+        process.call(lambda board: len(search(board.tasks)))
+
+
+def test_a_search_of_a_command_runs_no_python_code_for_most_items() -> None:
+    """Only the first items go through `load`, also if the command has changed them by then."""
+    process = searching()
+    with spy(MappingField, "load") as load:
+        process.call(lambda board: [task.notes.append(2) for task in tasks_of(board)])
+    assert load.call_count == FIRST
+    assert process.read(count_notes) == 2 * COUNT
+
+
+def test_commands_stop_loading_all_items_if_their_searches_end_early() -> None:
+    """Ten full searches earn the most credit, which is 400.
+
+    A search that ends after 20 items costs 200 // 3 - 20 = 46 of it, so five bring it below 200.
+    Loops that end among the first items never load all items, and leave the credit alone.
+    """
+
+    def visit(count: int) -> None:
+        process.call(lambda board: len(list(islice(board.tasks.values(), count))))
+
+    process = warm(MutableMapping)
+    for count in [COUNT] * 10 + [FIRST] * 10:
+        visit(count)
+    for _ in range(5):
+        with checking(individually=FIRST, all_at_once=1):
+            visit(20)
+    for count in (
+        20,
+        20,
+        20,
+        20,
+        COUNT,
+        20,
+    ):  # once the credit is gone, a single long search is not enough
+        with checking(individually=count, all_at_once=0):
+            visit(count)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [search_and_change, lambda board: board.tasks.update({7: Task(), COUNT: Task()})],
+)
+def test_a_dict_whose_keys_stay_in_place_is_written_as_single_items(change: Function) -> None:
+    """The workspace gets no new table, which it would have to compare with the stored one."""
+    process, expected = warm(dict), board_of(dict)()
+    with spy(workspace_module, "_patch_between") as compare:
+        process.call(change), change(expected)
+    assert not compare.called
+    assert process.read(repr) == repr(expected)
 
 
 @pytest.mark.parametrize("record", RECORDS)
@@ -396,6 +491,96 @@ def test_a_change_of_cached_items_is_stored(container: Any, command: Function) -
     process, expected = warm(container), board_of(container)()
     process.call(command), command(expected)
     assert process.read(repr) == repr(expected)
+
+
+def test_a_search_neither_shows_nor_stores_a_leaked_item_but_keeps_the_commands_change() -> None:
+    """Item 7 has leaked and changed before the command. The command itself changes item 8."""
+
+    def change_and_search(board: Any) -> int:
+        board.tasks[8].notes.append(2)
+        return count_notes(board)
+
+    process, leaked = searching(), []
+    process.call(lambda board: leaked.extend(tasks_of(board)))
+    leaked[7].notes.clear()
+    assert process.call(change_and_search) == process.read(count_notes) == COUNT + 1
+
+
+@pytest.mark.parametrize(
+    ("modify", "remaining"),
+    [
+        (lambda tasks: tasks.pop(150), [key for key in range(101, COUNT) if key != 150]),
+        (lambda tasks: tasks.clear(), []),
+        (lambda tasks: tasks.update({-1: Task()}), list(range(101, COUNT))),
+    ],
+)
+def test_all_running_loops_notice_a_modification(modify: Function, remaining: list[int]) -> None:
+    """Two loops have passed key 100. Neither may skip or repeat an item that is still there."""
+
+    def command(board: Any) -> None:
+        values, items = iter(board.tasks.values()), iter(board.tasks.items())
+        for loop in values, items:
+            list(islice(loop, 101))
+        modify(board.tasks)
+        assert [task.points for task in values] == [key for key, _ in items] == remaining
+
+    searching().call(command)
+
+
+@pytest.mark.parametrize("use", [Process.read, Process.call])
+def test_a_loop_cannot_go_on_after_its_function(use: Any) -> None:
+    """The loop has stopped among the cached items. A change to the next one would be lost."""
+    loops = []
+
+    def begin_a_loop(board: Any) -> None:
+        loops.append(iter(board.tasks.values()))
+        list(islice(loops[0], 100))
+
+    use(searching(), begin_a_loop)
+    with pytest.raises(UsageError, match=r"Board\.tasks"):
+        next(loops[0])
+
+
+def test_an_old_release_may_delete_an_item_that_its_search_has_not_reached() -> None:
+    """Item 150 has an owner, which the old release does not know, and cannot have copied."""
+
+    def replace_unseen(board: Any) -> None:
+        list(islice(board.tasks.values(), 100))
+        del board.tasks[150]
+        board.tasks[COUNT] = Task()
+
+    old = warm(MutableMapping)
+    new = Process(board_of(MutableMapping, NewerTask), old.document)
+    new.call(lambda board: setattr(board.tasks[150], "owner", "ada"))
+    searching(old).call(replace_unseen)
+    assert new.read(lambda board: (150 in board.tasks, COUNT in board.tasks)) == (False, True)
+
+
+@pytest.mark.parametrize("length", [1, SHORT_LENGTH_MAX, SHORT_LENGTH_MAX + 1])
+@pytest.mark.parametrize(
+    ("cls", "change"),
+    [
+        (list, lambda part: part.append(0)),
+        (list, lambda part: part.pop()),
+        (list, lambda part: part.append(float(part.pop()))),
+        (set, lambda part: part.add(float(part.pop()))),
+        (dict, lambda part: part.update({-1: 0})),
+        (dict, lambda part: part.popitem()),
+        (dict, lambda part: part.update({len(part) - 1: False})),
+        (dict, lambda part: part.update({float(part.popitem()[0]): 0})),
+    ],
+)
+def test_a_change_is_found_in_short_and_long_containers(
+    cls: type, change: Function, length: int
+) -> None:
+    """The two have different checks. A number that is replaced by an equal one is a change too."""
+
+    def make() -> Any:
+        return dict.fromkeys(range(length), 0) if cls is dict else cls(range(length))
+
+    process, expected = holding(part=(Any, make)), make()
+    process.call(lambda it: change(it.part)), change(expected)
+    assert process.read(lambda it: repr(it.part)) == repr(expected)
 
 
 def test_a_large_record_can_be_changed_in_place() -> None:

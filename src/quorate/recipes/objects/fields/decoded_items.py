@@ -21,19 +21,22 @@ class DecodedItem:
         observations: What the parts of the key and the value contained right after decoding.
             Changes are detected by comparing the parts with these observations.
         partial: The records in the value whose class lacks fields of other releases.
+        index: The position in a cache's `items`, or None if the item has never been among them.
         is_evicted: Whether a cache has discarded the item.
     """
 
-    __slots__ = ("is_evicted", "json", "key", "observations", "partial", "text", "value")
+    __slots__ = ("index", "is_evicted", "json", "key", "observations", "partial", "text", "value")
 
     def __init__(self, text: str | None, key: Any, json: bytes, value: Any) -> None:
         self.text = text
         self.key = key
         self.json = json
         self.value = value
-        self.observations: list[Observation] = []
-        observe((value, key), self.observations)
+        observations: list[Observation] = []
+        observe((value, key), observations)
+        self.observations = tuple(observations)  # a tuple needs less memory
         self.partial: tuple[PartialRecord, ...] = ()
+        self.index: int | None = None
         self.is_evicted = False
 
 

@@ -8,6 +8,7 @@ See docs/design/objects-and-jobs.md#decoded-items-are-kept.
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
+from operator import attrgetter
 from typing import Any
 
 from quorate.recipes.codec.change_detection import Check, Observation
@@ -21,6 +22,8 @@ SINGLE_CHECK_COST = 4
 """Roughly how many times longer it takes to check an item for changes individually than during a
 check of the whole cache."""
 
+_EVICTED = object()
+
 
 class ItemCache:
     """The decoded items of one field. Only one function may use them at a time.
@@ -29,29 +32,41 @@ class ItemCache:
         by_text: The items of a mapping, by their stored keys. Their JSON may be out of date.
         items: All items of the field in their order, as of the latest `update`.
         values: Their values.
+        texts: Their stored keys.
+        jsons: Their JSON.
         version: The version of the field that `items` has, or None if that is unknown.
         view: The mapping of `items` that read functions get; None until a read needs it.
         size: The bytes of JSON of all cached items.
         additions: How many items have been added so far.
+        search_credit: The time that recent searches of commands would have saved by loading all
+            items at once. Its unit is the time for loading one item individually.
     """
 
     def __init__(self) -> None:
         self.by_text: dict[str, DecodedItem] = {}
         self.items: list[DecodedItem] = []
         self.values: list[Any] = []
+        self.texts: list[Any] = []
+        self.jsons: list[bytes] = []
         self.version: int | None = None
         self.view: ReadView | None = None
         self.size = 0
         self.additions = 0
-        self._texts: list[str | None] = []
-        self._jsons: list[bytes | None] = []
-        self._has_evictions = False
+        self.search_credit = 0
+        self._evicted_indexes: list[int] = []
         self._observations = defaultdict[Check, dict[int, Observation]](dict)
         self._owners: dict[int, DecodedItem] = {}
 
     def owner_of(self, part: object) -> DecodedItem | None:
         """Return the cached item whose value is or contains `part`, or None if there is none."""
         return self._owners.get(id(part))
+
+    def without_evicted(self, column: list[Any]) -> list[Any]:
+        """Return a copy of `values` or `jsons` in which the evicted items match nothing."""
+        column = column.copy()
+        for index in self._evicted_indexes:
+            column[index] = _EVICTED
+        return column
 
     def add(self, item: DecodedItem) -> None:
         """Add an item, and evict the one with the same key."""
@@ -73,8 +88,10 @@ class ItemCache:
         for item in items:
             if item.is_evicted:
                 continue
-            item.is_evicted = self._has_evictions = True
+            item.is_evicted = True
             self.version = None
+            if item.index is not None:
+                self._evicted_indexes.append(item.index)
             if item.text is not None:
                 del self.by_text[item.text]
             for check, part, *_ in item.observations:
@@ -84,7 +101,11 @@ class ItemCache:
             self.size -= len(item.json)
 
     def evict_changed(
-        self, suspects: Collection[DecodedItem] | None = None, *, is_read: bool
+        self,
+        suspects: Collection[DecodedItem] | None = None,
+        *,
+        is_read: bool,
+        keep: Iterable[DecodedItem] = (),
     ) -> set[DecodedItem]:
         """Evict and return the items that have changed since they were decoded.
 
@@ -92,6 +113,7 @@ class ItemCache:
             suspects: The items that must be checked. By default, all are.
             is_read: Whether frozen records may be skipped. A command can change a frozen record
                 with `object.__setattr__`, and that change must not be lost.
+            keep: Items that are neither evicted nor returned, even if they have changed.
         """
         if suspects is not None and len(suspects) * SINGLE_CHECK_COST < len(self.by_text):
             changed = changed_items(suspects)
@@ -101,6 +123,7 @@ class ItemCache:
                 if not (is_read and check.is_immutable):
                     parts = check.changed_parts(observations.values())
                     changed.update(self._owners[id(part)] for part in parts)
+        changed.difference_update(keep)
         self.evict(changed)
         return changed
 
@@ -137,10 +160,10 @@ class ItemCache:
         self, texts: list[Any], jsons: list[Any], decode: Callable[[Any, bytes], DecodedItem]
     ) -> None:
         """Set `items` to those with these stored keys and this JSON, reusing the cached ones."""
-        if self._has_evictions:
-            self._jsons = [None if item.is_evicted else item.json for item in self.items]
-        items, missing, dropped = align(self.items, (self._texts, self._jsons), (texts, jsons))
-        self.evict(dropped)
+        old = self.texts, self.without_evicted(self.jsons)
+        alignment = align(self.items, old, (texts, jsons))
+        items, missing = alignment.entries, alignment.missing
+        self.evict(alignment.dropped)
         try:
             for index in missing:
                 text, json = texts[index], jsons[index]
@@ -156,10 +179,12 @@ class ItemCache:
             raise
         if len(self.by_text) > len(items):  # some were loaded one by one, and deleted since
             self.evict(set(self.by_text.values()).difference(items))
-        self.items, self._texts, self._jsons = items, texts, jsons
-        self.values = [item.value for item in items]
+        for index in alignment.displaced:
+            items[index].index = index
+        self.values = alignment.column(self.values, attrgetter("value"))
+        self.items, self.texts, self.jsons = items, texts, jsons
         self.view = None
-        self._has_evictions = False
+        self._evicted_indexes = []
 
 
 class ItemCaches:

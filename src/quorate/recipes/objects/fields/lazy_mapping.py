@@ -10,7 +10,7 @@ from collections.abc import (
     ValuesView,
 )
 from itertools import chain, islice
-from operator import attrgetter, itemgetter
+from operator import attrgetter, itemgetter, length_hint
 from typing import Any, Protocol, Self
 
 from quorate.errors import UsageError
@@ -47,7 +47,7 @@ class StoredItems(Protocol):
         """Return a decoded item. Within one command or read, a key always gives the same item."""
 
     def load_all(self) -> ItemCache | None:
-        """Load all items at once, if this is a read and most are cached. Otherwise return None."""
+        """Load all items at once, if that is likely to save time. Otherwise return None."""
 
 
 class _KeysView(KeysView[Any]):
@@ -91,9 +91,13 @@ class LazyMapping(MutableMapping[Any, Any]):
         added: The keys that come after all stored ones, in their order.
         is_cleared: Whether all stored items were deleted at once.
         is_modified: Whether any item was set or deleted.
+        taken_from_cache: How many items the loops that have ended took straight from a cache.
     """
 
-    __slots__ = ("_field", "_label", "added", "assigned", "deleted", "is_cleared", "is_modified")
+    __slots__ = (
+        "_field", "_label", "_skipped", "added", "assigned", "deleted", "is_cleared", "is_modified",
+        "taken_from_cache",
+    )  # fmt: skip
 
     def __init__(self, label: str, field: StoredItems) -> None:
         self.assigned: dict[str, tuple[Any, Any]] = {}
@@ -101,8 +105,11 @@ class LazyMapping(MutableMapping[Any, Any]):
         self.added: dict[str, None] = {}
         self.is_cleared = False
         self.is_modified = False
+        self.taken_from_cache = 0
         self._label = label
         self._field: StoredItems | None = field
+        # Each running loop over cached items, and how many of them `_interrupt_loops` has skipped.
+        self._skipped: dict[Iterator[Any], int] = {}
 
     def close(self) -> None:
         """Make any later use of the mapping raise UsageError.
@@ -111,6 +118,19 @@ class LazyMapping(MutableMapping[Any, Any]):
         the mapping would not be stored.
         """
         self._field = None
+        self._interrupt_loops()
+
+    def _note_modification(self) -> None:
+        self.is_modified = True
+        if self._skipped:
+            self._interrupt_loops()
+
+    def _interrupt_loops(self) -> None:
+        """Make each loop that takes its items straight from the cache go on one by one."""
+        # Suppose that the body of a loop replaces an item which the loop has not reached yet. The
+        # loop would otherwise return the old item, and a change to that one would be lost.
+        for loop in list(self._skipped):
+            self._skipped[loop] += len(list(loop))
 
     def _open_field(self) -> StoredItems:
         if self._field is None:
@@ -161,7 +181,7 @@ class LazyMapping(MutableMapping[Any, Any]):
         if not self._is_stored(text):
             self.added[text] = None
         self.assigned[text] = key, value
-        self.is_modified = True
+        self._note_modification()
 
     def __delitem__(self, key: Any) -> None:
         if key not in self:
@@ -171,7 +191,7 @@ class LazyMapping(MutableMapping[Any, Any]):
             self.deleted.add(text)
         self.added.pop(text, None)
         self.assigned.pop(text, None)
-        self.is_modified = True
+        self._note_modification()
 
     def __len__(self) -> int:
         field = self._open_field()
@@ -210,23 +230,29 @@ class LazyMapping(MutableMapping[Any, Any]):
         """Yield iterables that together contain all values, or all pairs if `with_keys`.
 
         The first few items are loaded one by one, because the caller's loop may end early. The rest
-        come from the cache if possible, which runs no Python code for each item.
+        come from the cache if possible, which runs no Python code for each item, until the mapping
+        is modified.
         """
 
         def selected(pairs: Iterable[tuple[Any, Any]]) -> Iterable[Any]:
             return pairs if with_keys else map(itemgetter(1), pairs)
 
         table, added = self._table(), list(self.added)
-        stored = iter(table.items())
+        stored: Iterator[tuple[str, bytes]] = iter(table.items())
         first = len(table) // FULL_SCAN_DIVISOR
         yield selected(self._stored_pairs(islice(stored, first)))
-        cache = None if self.is_modified else self._open_field().load_all()
-        if cache is None:
-            yield selected(self._stored_pairs(stored))
-        elif with_keys:
-            yield map(attrgetter("key", "value"), cache.items[first:])
-        else:
-            yield cache.values[first:]
+        cache = None if self.is_cleared else self._open_field().load_all()
+        if cache is not None and not self.is_modified:
+            items = cache.items
+            loop = iter(items[first:] if with_keys else cache.values[first:])
+            self._skipped[loop] = 0
+            try:
+                yield map(attrgetter("key", "value"), loop) if with_keys else loop
+            finally:
+                skipped = self._skipped.pop(loop)
+                self.taken_from_cache += len(items) - first - skipped - length_hint(loop)
+            stored = map(attrgetter("text", "json"), items[len(items) - skipped :])
+        yield selected(self._stored_pairs(stored))
         yield selected(self._added_pairs(added))
 
     def _stored_pairs(self, stored: Iterable[tuple[str, bytes]]) -> Iterator[tuple[Any, Any]]:
@@ -245,7 +271,8 @@ class LazyMapping(MutableMapping[Any, Any]):
     def clear(self) -> None:
         self._open_field()
         self.assigned, self.deleted, self.added = {}, set(), {}
-        self.is_cleared = self.is_modified = True
+        self.is_cleared = True
+        self._note_modification()
 
     def popitem(self) -> tuple[Any, Any]:
         for key in reversed(self):  # as in a dict, the last item comes first

@@ -7,7 +7,7 @@ import abc
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
-from operator import is_not
+from operator import attrgetter
 from typing import Any
 
 import msgspec
@@ -16,7 +16,7 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate.recipes.codec import Codec, Context
 from quorate.recipes.objects.commit.transactions import Table
 from quorate.recipes.objects.commit.workspace import Source
-from quorate.recipes.objects.fields.alignment import align
+from quorate.recipes.objects.fields.alignment import Alignment, align
 from quorate.recipes.objects.fields.decoded_items import DecodedItem, ItemDecoder, changed_items
 from quorate.recipes.objects.fields.item_cache import ItemCache, ItemCaches
 from quorate.recipes.objects.fields.read_view import ReadView
@@ -181,9 +181,22 @@ class _CachedField(LoadedField):
         """
         self._loading.decoder.item(self.field.codec, self._json())
 
-    def _unchanged_ids(self) -> list[int | None]:
-        """Return the `id` of each item's value, or None for an item that has changed."""
-        return [None if item.is_evicted else id(item.value) for item in self.items]
+    def _align(
+        self, values: list[Any], keys: tuple[list[Any], list[Any]] | None = None
+    ) -> Alignment[DecodedItem]:
+        """Find the unchanged items among the values that a command has left, and set `replaced`.
+
+        Args:
+            values: The values after the command.
+            keys: The keys of a mapping before and after the command.
+        """
+        old, new = [self.cache.without_evicted(self.cache.values)], [values]
+        if keys is not None:
+            old.append(keys[0])
+            new.append(keys[1])
+        alignment = align(self.cache.items, old, new, by_identity=True)
+        self.replaced = set(alignment.dropped)
+        return alignment
 
 
 class ValueField(_CachedField):
@@ -232,14 +245,11 @@ class ListField(_CachedField):
         if type(value) is not list or id(value) in context.mutable:
             return self._encode_whole(value, context)
         context.require_unshared(value)
-        if not self.changed and _are_identical(value, self.cache.values):
+        alignment = self._align(value)
+        if not alignment.displaced and not alignment.dropped:
             return []
-        kept, missing, dropped = align(
-            self.cache.items, [self._unchanged_ids()], [list(map(id, value))]
-        )
-        self.replaced = set(dropped)
-        jsons = [item and item.json for item in kept]
-        for index in missing:
+        jsons = alignment.column(self.cache.jsons, attrgetter("json"))
+        for index in alignment.missing:
             jsons[index] = self._codec.encode(value[index], context, index)
         return b"[%b]" % b",".join(jsons)
 
@@ -295,23 +305,17 @@ class DictField(_CachedField):
             return self._encode_whole(value, context)
         context.require_unshared(value)
         keys, values = list(value), list(value.values())
-        has_same_keys = _are_identical(keys, self._keys)
-        if has_same_keys and not self.changed and _are_identical(values, self.cache.values):
+        alignment, stored_texts = self._align(values, (self._keys, keys)), self.cache.texts
+        if not alignment.displaced and not alignment.dropped:
             return []
-        old = list(map(id, self._keys)), self._unchanged_ids()
-        new = list(map(id, keys)), list(map(id, values))
-        kept, missing, dropped = align(self.cache.items, old, new)
-        self.replaced = set(dropped)
-        texts = [item and item.text for item in kept]
-        jsons = [item and item.json for item in kept]
-        for index in missing:
+        texts = alignment.column(stored_texts, attrgetter("text"))
+        jsons = alignment.column(self.cache.jsons, attrgetter("json"))
+        for index in alignment.missing:
             texts[index] = self._key_codec.encode(keys[index], context)
             jsons[index] = self._codec.encode(values[index], context, keys[index])
-        table = dict(zip(texts, jsons, strict=True))
-        if len(table) < len(value):  # two keys have the same JSON, which the codec rejects
-            return self.field.codec.encode(value)
-        return table
-
-
-def _are_identical(one: list[Any], other: list[Any]) -> bool:
-    return len(one) == len(other) and not any(map(is_not, one, other, strict=False))
+        if texts != stored_texts and len(set(texts)) < len(texts):
+            return self.field.codec.encode(value)  # the codec rejects two keys with the same JSON
+        # Writes of single items leave all stored keys where they are, and add new ones at the end.
+        if texts[: len(stored_texts)] == stored_texts:
+            return [(texts[index], jsons[index]) for index in alignment.displaced]
+        return dict(zip(texts, jsons, strict=True))
