@@ -17,7 +17,13 @@ from quorate import UsageError
 from quorate.recipes.codec.change_detection import Check
 from quorate.recipes.objects.calls import instance
 from quorate.recipes.objects.commit.workspace import Workspace
-from quorate.recipes.objects.fields import alignment, decoded_items, lazy_mapping, mapping_field
+from quorate.recipes.objects.fields import (
+    alignment,
+    decoded_items,
+    lazy_mapping,
+    loaded_fields,
+    mapping_field,
+)
 from quorate.recipes.objects.fields.item_cache import ItemCache
 from quorate.recipes.objects.fields.lazy_mapping import LazyMapping
 from support.recipes.boards import (
@@ -150,6 +156,7 @@ def set_caching(patch: pytest.MonkeyPatch, *, is_cached: bool) -> None:
     patch.setattr(instance, "CACHED_FIELD_BYTES", limit)
     patch.setattr(mapping_field, "UNCACHED_ITEMS_MAX", limit)
     patch.setattr(alignment, "CHUNK_LENGTH", 4)
+    patch.setattr(loaded_fields, "SINGLE_WRITE_COST", 1)  # or a dict of 6 is mostly written whole
     for module in lazy_mapping, mapping_field:  # a loop gets 2 of the 6 tasks one by one
         patch.setattr(module, "FULL_SCAN_DIVISOR", 3)
 

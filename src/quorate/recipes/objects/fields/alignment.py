@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from itertools import compress, count
-from operator import is_not, ne
+from operator import is_not, length_hint, ne
 from typing import Any, NamedTuple
 
 Columns = Sequence[list[Any]]
@@ -78,9 +78,12 @@ def _resized(values: list[Any], length: int) -> list[Any]:
 
 def _other_objects(old: list[Any], new: list[Any]) -> list[int]:
     """Return the indexes at which both lists have an object, but not the same one."""
-    differs = bytes(map(is_not, old, new, strict=False))
-    start, end = differs.find(True), differs.rfind(True) + 1
-    return list(compress(count(start), differs[start:end]))
+    rest = iter(old)
+    differences = map(is_not, rest, new, strict=False)
+    if not any(differences):  # this stops after the first one, and is faster than counting
+        return []
+    first = len(old) - length_hint(rest) - 1
+    return [first, *compress(count(first + 1), differences)]
 
 
 def _differences(old: list[Any], new: list[Any]) -> list[int]:

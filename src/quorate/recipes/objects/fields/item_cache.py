@@ -62,7 +62,9 @@ class ItemCache:
         return self._owners.get(id(part))
 
     def without_evicted(self, column: list[Any]) -> list[Any]:
-        """Return a copy of `values` or `jsons` in which the evicted items match nothing."""
+        """Return `values` or `jsons` in a form in which the evicted items match nothing."""
+        if not self._evicted_indexes:
+            return column
         column = column.copy()
         for index in self._evicted_indexes:
             column[index] = _EVICTED

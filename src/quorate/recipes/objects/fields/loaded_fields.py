@@ -27,6 +27,10 @@ ItemWrites = list[tuple[str, bytes | None]]
 FieldWrite = bytes | Table | ItemWrites
 """The new JSON of a field, all its items, or the changes of single items, if there are any."""
 
+SINGLE_WRITE_COST = 5
+"""Roughly how many times longer it takes to write an item individually than as a part of a whole
+table."""
+
 _split_array = msgspec.json.Decoder(list[msgspec.Raw]).decode
 
 
@@ -316,6 +320,7 @@ class DictField(_CachedField):
         if texts != stored_texts and len(set(texts)) < len(texts):
             return self.field.codec.encode(value)  # the codec rejects two keys with the same JSON
         # Writes of single items leave all stored keys where they are, and add new ones at the end.
-        if texts[: len(stored_texts)] == stored_texts:
+        are_few = len(alignment.displaced) * SINGLE_WRITE_COST < len(texts)
+        if are_few and texts[: len(stored_texts)] == stored_texts:
             return [(texts[index], jsons[index]) for index in alignment.displaced]
         return dict(zip(texts, jsons, strict=True))
