@@ -7,7 +7,7 @@ links to the page's source, and the site turns that link into one to the page.
 from functools import cache
 from pathlib import Path
 
-from docsite import DOCS, ROOT, TEMPLATES, api, catalogue, command_line, lecture, reference
+from docsite import DOCS, ROOT, api, catalogue, command_line, lecture, reference
 
 PACKAGE = ROOT / "src" / "quorate"
 PUBLIC_NAMES = DOCS / "reference/public-names.md"
@@ -35,5 +35,4 @@ def _pages_by_source() -> dict[Path, str]:
         PACKAGE / "properties": reference.PROPERTIES,
         PACKAGE / "protocols": catalogue.INDEX,
         **catalogue.pages_by_source(),
-        **{TEMPLATES / f"{page}.jinja": page for page in lecture.chapter_pages()},
     }

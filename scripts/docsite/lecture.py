@@ -43,6 +43,11 @@ def chapter_pages() -> dict[str, str]:
     return {f"lecture/{_file(chapter)}": chapter for chapter in CHAPTERS}
 
 
+def with_chapter_links(index: str) -> str:
+    """Link the items of the index's numbered list to the chapters, which exist only on the site."""
+    return re.sub(r"(?m)^(\d+\.) (.+)", lambda it: f"{it[1]} [{it[2]}]({_file(it[2])})", index)
+
+
 def link_to(claim: Claim, folder: str = "") -> str:
     """A link to a claim, from a page that reaches the lecture's pages through `folder`."""
     page = folder + _file(chapter_of(claim.section))

@@ -6,7 +6,7 @@ import shutil
 import textwrap
 from pathlib import Path
 
-from docsite import DOCS, ROOT, generated
+from docsite import DOCS, ROOT, generated, lecture
 from docsite.diagrams import THEME, inline
 from docsite.markup import NOTICE_START
 
@@ -46,6 +46,8 @@ def stage(page: str, text: str, source: Path, folder: Path) -> None:
             return f'<span title="{target.relative_to(ROOT)}">{label}</span>'
         return f"{image}[{label}]({os.path.relpath(staged, destination.parent)}{anchor})"
 
+    if page == lecture.INDEX:
+        text = lecture.with_chapter_links(text)
     destination.parent.mkdir(parents=True, exist_ok=True)
     text = ALERT.sub(_admonition, NOTICE.sub("", text)).replace("<details>", "<details markdown>")
     destination.write_text(_with_short_title(FILE_BLOCK.sub(_titled, LINK.sub(relink, text))))

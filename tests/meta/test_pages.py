@@ -120,7 +120,6 @@ def test_no_generated_page_is_committed_or_has_a_dead_link() -> None:
         ("properties", "src/quorate/properties", "reference/properties.md"),
         ("commands", "src/quorate/cli", "reference/cli.md"),
         ("API", "docs/reference/public-names.md", "reference/api/index.md"),
-        ("chapter", "scripts/docsite/templates/lecture/paxos.md.jinja", "lecture/paxos.md"),
         (
             "`Client.lock`",
             "src/quorate/client/blocking/client.py",
@@ -138,13 +137,21 @@ def test_on_the_site_a_link_to_a_source_leads_to_the_page_that_is_made_from_it(
     assert (tmp_path / "guides/a.md").read_text() == expected
 
 
-def test_the_page_of_the_lecture_has_all_chapters_and_the_systems_of_the_readme() -> None:
+def test_the_page_of_the_lecture_has_the_systems_of_the_readme() -> None:
     """Other tests compare the README's table with what the commands do."""
     row = re.compile(r"^\| \[(.*?)\]\([./]*(src/\S+)\) \| (`quorate lecture \S+`)", re.MULTILINE)
     page = (DOCS / lecture.INDEX).read_text()
     assert row.findall(page) == row.findall((ROOT / "README.md").read_text()) != []
-    chapters = re.findall(r"\[(.*)\]\(.*/templates/(.*)\.jinja\)", page)
-    assert chapters == [(title, path) for path, title in lecture.chapter_pages().items()]
+
+
+def test_on_the_site_the_page_of_the_lecture_links_to_all_chapters(tmp_path: Path) -> None:
+    """In the repository, where the chapters are only templates, the page lists their titles."""
+    source = DOCS / lecture.INDEX
+    stage(lecture.INDEX, source.read_text(), source, tmp_path)
+    chapters = re.findall(r"(?m)^\d+\. \[(.*)\]\((.*)\)$", (tmp_path / lecture.INDEX).read_text())
+    assert [(f"lecture/{file}", title) for title, file in chapters] == [
+        *lecture.chapter_pages().items()
+    ]
 
 
 def test_the_page_of_conventions_lists_the_public_modules() -> None:
