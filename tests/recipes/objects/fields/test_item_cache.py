@@ -541,6 +541,23 @@ def test_a_loop_cannot_go_on_after_its_function(use: Any) -> None:
         next(loops[0])
 
 
+@pytest.mark.parametrize("target", [dict, MutableMapping])
+def test_a_mapping_that_moves_to_another_field_keeps_its_changed_items(target: Any) -> None:
+    """The command's loop ends at once, so only the copy for the other field visits all items."""
+
+    def change_and_move(board: Any) -> None:
+        board.tasks[next(reversed(board.tasks))].notes.append(2)
+        board.done, board.tasks = board.tasks, {}
+
+    process = holding(
+        tasks=(MutableMapping[int, Task], lambda: board_of(dict)().tasks),
+        done=(target[int, Task], dict),
+    )
+    process.call(count_notes)  # this fills the cache
+    searching(process).call(change_and_move)
+    assert process.read(lambda board: board.done[COUNT - 1].notes) == [1, 2]
+
+
 def test_an_old_release_may_delete_an_item_that_its_search_has_not_reached() -> None:
     """Item 150 has an owner, which the old release does not know, and cannot have copied."""
 
