@@ -4,6 +4,7 @@ import contextlib
 import copy
 import dataclasses
 import functools
+import gc
 import heapq
 import json
 import math
@@ -556,6 +557,31 @@ def test_a_mapping_that_moves_to_another_field_keeps_its_changed_items(target: A
     process.call(count_notes)  # this fills the cache
     searching(process).call(change_and_move)
     assert process.read(lambda board: board.done[COUNT - 1].notes) == [1, 2]
+
+
+def test_abandoned_loops_may_be_collected_during_a_modification() -> None:
+    """Loops in a reference cycle end whenever the garbage collector runs.
+
+    An assignment allocates fewer than 20 objects, and the collector runs after each in turn.
+    """
+
+    def assign(board: Any, allocations: int) -> None:
+        gc.set_threshold(0)
+        gc.collect(0)
+        cycle: list[Any] = [iter(board.tasks.values()) for _ in range(5)]
+        assert all(next(islice(loop, 150, None)) for loop in cycle)
+        cycle.append(cycle)
+        del cycle
+        gc.set_threshold(gc.get_count()[0] + allocations)
+        board.tasks[0] = Task(allocations)
+
+    process, thresholds = searching(), gc.get_threshold()
+    try:
+        for allocations in range(20):
+            process.call(functools.partial(assign, allocations=allocations))
+            assert process.read(lambda board: board.tasks[0].points) == allocations
+    finally:
+        gc.set_threshold(*thresholds)
 
 
 def test_an_old_release_may_delete_an_item_that_its_search_has_not_reached() -> None:

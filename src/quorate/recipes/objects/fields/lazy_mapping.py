@@ -108,8 +108,8 @@ class LazyMapping(MutableMapping[Any, Any]):
         self.taken_from_cache = 0
         self._label = label
         self._field: StoredItems | None = field
-        # Each running loop over cached items, and how many of them `_interrupt_loops` has skipped.
-        self._skipped: dict[Iterator[Any], int] = {}
+        # Each running loop over cached items, and the items that `_interrupt_loops` has skipped.
+        self._skipped: dict[Iterator[Any], list[Any]] = {}
 
     def close(self) -> None:
         """Make any later use of the mapping raise UsageError.
@@ -129,8 +129,9 @@ class LazyMapping(MutableMapping[Any, Any]):
         """Make each loop that takes its items straight from the cache go on one by one."""
         # Suppose that the body of a loop replaces an item which the loop has not reached yet. The
         # loop would otherwise return the old item, and a change to that one would be lost.
-        for loop in list(self._skipped):
-            self._skipped[loop] += len(list(loop))
+        # The garbage collector may end an abandoned loop at any moment, which removes its entry.
+        for loop, skipped in self._skipped.copy().items():
+            skipped.extend(loop)
 
     def _open_field(self) -> StoredItems:
         if self._field is None:
@@ -245,11 +246,11 @@ class LazyMapping(MutableMapping[Any, Any]):
         if cache is not None and not self.is_modified:
             items = cache.items
             loop = iter(items[first:] if with_keys else cache.values[first:])
-            self._skipped[loop] = 0
+            self._skipped[loop] = []
             try:
                 yield map(attrgetter("key", "value"), loop) if with_keys else loop
             finally:
-                skipped = self._skipped.pop(loop)
+                skipped = len(self._skipped.pop(loop))
                 self.taken_from_cache += len(items) - first - skipped - length_hint(loop)
             stored = map(attrgetter("text", "json"), items[len(items) - skipped :])
         yield selected(self._stored_pairs(stored))
