@@ -366,10 +366,10 @@ BENCHMARKS = {
         script("cluster-peers"),
         record("clusters-rates", "-m benchmarks.clusters rates []", delay_us=ONE_MS),
     ),
-    "clusters-loopback": Part(
-        "the CPU time of a call",
+    "clusters-stores": Part(
+        "the path of a call on PostgreSQL. Needs root",
         script("cluster-peers"),
-        record("clusters-loopback", "-m benchmarks.clusters rates []"),
+        record("clusters-stores", "-m benchmarks.clusters stores []", delay_us=ONE_MS),
     ),
     "clusters-tasks": Part(
         "how concurrent calls or reads of an object share requests. Needs root",
@@ -420,10 +420,6 @@ BENCHMARKS = {
         script("lock-peers"),
         record("locks", "benchmarks/locks.py []"),
     ),
-    "locks-blocking": Part(
-        "how the blocking client learns that a lock is lost",
-        record("locks-blocking", "benchmarks/locks.py blocking []"),
-    ),
     "lock-costs": Part(
         "how a lock is acquired or released",
         script("lock-peers"),
@@ -444,7 +440,6 @@ BENCHMARKS = {
         record("shards", "-m benchmarks.shards"),
     ),
     "service": Part("the path of a read or a write", script("peers"), speed("service", ETCD)),
-    "security": Part("TLS or authentication", script("peers"), speed("security", ETCD)),
     "reads": Part(
         "how a Paxos cluster or its clients confirm reads. Needs root",
         record("reads", "-m benchmarks.reads []", delay_us=ONE_MS),
@@ -474,10 +469,6 @@ BENCHMARKS = {
     ),
     "byzantine": Part("PBFT", speed("byzantine")),
     "catch-up": Part("the state transfer of PBFT", speed("catch-up")),
-    "ablation": Part(
-        "a search strategy. ARGS: seconds for each mutant",
-        record("ablation", "-m benchmarks.walks [10]"),
-    ),
     "lecture": Part(
         "a claim of the lecture, or a run that it shows. ARGS: claims",
         Step("python scripts/record_lecture.py []"),

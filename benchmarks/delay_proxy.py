@@ -29,7 +29,7 @@ class DelayedNetwork:
 
     def __init__(self) -> None:
         self._delay_s = _context.RawValue("d", 0.0)
-        self._calibrated_s: dict[float, float] = {}
+        self._calibrated_s = 0.0
 
     @contextlib.contextmanager
     def proxy(self, server_port: int) -> Iterator[int]:
@@ -55,15 +55,15 @@ class DelayedNetwork:
                 break
             self._delay_s.value = max(self._delay_s.value - excess_ms / 2000, 0)
             measured_ms = self._measure_ms()
-        self._calibrated_s[round_trip_ms] = self._delay_s.value
+        self._calibrated_s = self._delay_s.value
         return measured_ms
 
-    def set_round_trip(self, round_trip_ms: float) -> None:
-        """Switch all connections to a round-trip time that has been calibrated."""
-        self._delay_s.value = self._calibrated_s[round_trip_ms]
+    def add_delay(self) -> None:
+        """Switch all connections to the round-trip time that has been calibrated."""
+        self._delay_s.value = self._calibrated_s
 
     def remove_delay(self) -> None:
-        """Forward all data at once, until the next `set_round_trip`."""
+        """Forward all data at once, until the next `add_delay`."""
         self._delay_s.value = 0
 
     def _measure_ms(self) -> float:

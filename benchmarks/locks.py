@@ -1,10 +1,7 @@
 """Compares the locks of several systems, and prints JSON.
 
 Shows who holds the lock when the holder pauses, dies or works for longer than its lease, and when
-the service restarts. Also measures how long it takes to acquire and release the lock.
-
-Quorate runs under asyncio there. With the argument `blocking`, the same faults hit its blocking
-client.
+the service restarts. Quorate runs with its blocking client, and under asyncio.
 
 With the argument `costs`, it measures instead what a lock costs through the blocking client, on
 each kind of store, beside the other locks that a Python program would use. With `idle`, it
@@ -15,19 +12,18 @@ Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [
 
 import asyncio
 import contextlib
-import inspect
 import json
 import os
 import signal
-import statistics
 import subprocess
 import sys
 import tempfile
-import threading
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 from importlib.metadata import version
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -40,8 +36,8 @@ TTL_S = 2.0
 HOLD_S = 2.5 * TTL_S
 PAUSE_S = 3 * TTL_S
 AFTER_S = 2.0
-SPEED_S = 4.0
-CONTENDERS = 64
+STAGGER_S = 3.0
+"""The time between the starts of the systems. Their trials overlap, because they mostly wait."""
 SLOW_FLUSH = {"commit_delay": 2000, "commit_siblings": 0}
 """Settings with which each flush of PostgreSQL takes 2 ms more, as on a network disk."""
 
@@ -155,11 +151,14 @@ def pysyncobj(place: str) -> Callable[[], Any]:
     return lock
 
 
-SYSTEMS = {"quorate": quorate, "quorate_postgres": quorate} | {
-    each.__name__: each for each in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)
-}
-CLIENTS = SYSTEMS | {"quorate_blocking": quorate_blocking}
+PEERS = {it.__name__: it for it in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)}
+CLIENTS = {"blocking": quorate_blocking, "asyncio": quorate} | PEERS
 """The clients that a worker can use."""
+TRIALS = [
+    *product(("quorate", "quorate_postgres"), ("blocking", "asyncio")),
+    *((peer, peer) for peer in PEERS),
+]
+"""The service and the client of each row."""
 BLOCKING: dict[str, Callable[..., Callable[[], Any]]] = {
     **{each.__name__: each for each in (filelock, redis_py, postgresql, lock_table)},
     **dict.fromkeys(
@@ -172,12 +171,6 @@ PACKAGES = {
     "postgresql": "psycopg",
     "lock_table": "psycopg",
 }
-
-
-def lines(system: Callable[..., Any]) -> int:
-    """How many lines a user has to write, without imports."""
-    source = inspect.getsource(system).splitlines()[1:]
-    return sum(bool(line.strip()) and "import " not in line for line in source)
 
 
 # A worker logs that it is at work until something stops it.
@@ -210,8 +203,11 @@ async def work_async(place: str, log: int, name: str) -> None:
             await asyncio.sleep(0.01)
 
 
-class Workers:
-    """Processes that want the same lock. If they are replicas, each has an address of its own."""
+class Trial:
+    """Two workers: the first holds the lock, and the second waits for it.
+
+    If the workers are replicas, each has an address of its own, and there is an idle third one.
+    """
 
     NAMES = ("a", "b", "idle")
 
@@ -219,6 +215,11 @@ class Workers:
         self.path = directory / f"log{time.monotonic()}"
         self.running: dict[str, subprocess.Popen[bytes]] = {}
         self.client, self.places = client, dict(zip(self.NAMES, service.places, strict=False))
+        self.start(*self.places)
+        self.begin("a")
+        self.until(lambda: bool(self.times("a")), 60)
+        self.begin("b")
+        time.sleep(0.2)
 
     def start(self, *names: str) -> None:
         """Start workers, which then wait for `begin`."""
@@ -257,18 +258,6 @@ class Workers:
             worker.wait()
             assert worker.stdin is not None
             worker.stdin.close()
-
-
-class Trial(Workers):
-    """Two workers: the first holds the lock, and the second waits for it."""
-
-    def __init__(self, client: str, service: Service, directory: Path) -> None:
-        super().__init__(client, service, directory)
-        self.start(*self.places)
-        self.begin("a")
-        self.until(lambda: bool(self.times("a")), 60)
-        self.begin("b")
-        time.sleep(0.2)
 
     def taken_over_s(self, since: float) -> float | None:
         """How long it took until the second worker began, or None if it did not."""
@@ -319,62 +308,20 @@ def tried(client: str, service: Service, directory: Path) -> Iterator[tuple[str,
             yield "both_s_after_a_restart", trial.both_s()
 
 
-def contended(system: str, place: str, contenders: int) -> list[float]:
-    """How long each acquire and release took, with this many contenders for the lock."""
-    took: list[float] = []
-    if SYSTEMS[system] is quorate:
-        asyncio.run(_contend_async(place, contenders, took))
-        return took
-    locks = [SYSTEMS[system](place) for _ in range(contenders)]
-    end = time.monotonic() + SPEED_S
-
-    def contend(lock: Callable[[], Any]) -> None:
-        while (began := time.monotonic()) < end:
-            with lock():
-                pass
-            took.append(time.monotonic() - began)
-
-    threads = [threading.Thread(target=contend, args=[lock], daemon=True) for lock in locks]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join(max(end + 10 - time.monotonic(), 0))
-    return took
-
-
-async def _contend_async(place: str, contenders: int, took: list[float]) -> None:
-    locks = [quorate(place) for _ in range(contenders)]
-    end = time.monotonic() + SPEED_S
-
-    async def contend(lock: Callable[[], Any]) -> None:
-        while (began := time.monotonic()) < end:
-            async with lock():
-                pass
-            took.append(time.monotonic() - began)
-
-    await asyncio.gather(*map(contend, locks))
-
-
-def measured(system: str) -> dict[str, Any]:
-    """All measurements of one system."""
-    row: dict[str, Any] = {"system": system, "version": version(PACKAGES.get(system, system))}
+def measured(number: int, system: str, client: str) -> dict[str, Any]:
+    """What two workers do after each fault, on one system."""
+    time.sleep(number * STAGGER_S)
     with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
-        row.update(tried(system, service, Path(directory)))
-        with contextlib.closing(Workers(system, service, Path(directory))) as others:
-            others.start(*list(others.places)[1:])  # in case they are replicas
-            # With PySyncObj, a process can ask for a lock only once at a time.
-            for contenders in (1,) if system == "pysyncobj" else (1, CONTENDERS):
-                took = contended(system, service.places[0], contenders)
-                row[f"median_ms_{contenders}"] = round(1000 * statistics.median(took), 2)
-                row[f"longest_ms_{contenders}"] = round(1000 * max(took), 2)
-    return row | {"lines": lines(SYSTEMS[system])}
+        figures = dict(tried(client, service, Path(directory)))
+    release = version(PACKAGES.get(system, system))
+    return {"system": system, "client": client, "version": release, **figures}
 
 
-def tried_blocking(system: str) -> dict[str, Any]:
-    """What two workers with the blocking client do after each fault, on one of Quorate's stores."""
-    with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
-        figures = dict(tried("quorate_blocking", service, Path(directory)))
-    return {"system": system, "version": version("quorate"), **figures}
+def failing_holders(systems: list[str]) -> Iterator[dict[str, Any]]:
+    """Run the trials of these systems, each in a process of its own."""
+    trials = [trial for trial in TRIALS if trial[0] in systems]
+    with ProcessPoolExecutor(len(trials)) as pool:
+        yield from pool.map(measured, range(len(trials)), *zip(*trials, strict=True))
 
 
 @contextlib.contextmanager
@@ -455,11 +402,9 @@ def main(words: list[str]) -> None:
     """Measure the systems that are named, or else all."""
     from benchmarks.machine import describe_machine
 
-    found: Iterator[dict[str, Any]] = map(measured, words or SYSTEMS)
+    found: Iterator[dict[str, Any]] = failing_holders(words or list(SERVICES))
     if words[:1] == ["costs"]:
         found = costs(words[1:] or list(BLOCKING))
-    elif words[:1] == ["blocking"]:
-        found = map(tried_blocking, words[1:] or (it for it in SYSTEMS if SYSTEMS[it] is quorate))
     elif words[:1] == ["idle"]:
         found = map(idle, words[1:] or (it for it in BLOCKING if it.startswith("quorate")))
     rows, load = [], round(os.getloadavg()[0], 1)

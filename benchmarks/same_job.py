@@ -86,21 +86,20 @@ def searches(board: Scoreboard) -> dict[str, Mix]:
 
 
 class Part(NamedTuple):
-    """The mixes of a part, its numbers of processes, and the usual duration of its rounds.
+    """The mixes of a part, and its numbers of processes.
 
-    A part without `round_trips_ms` connects to the servers directly.
+    A part without `round_trip_ms` connects to the servers directly.
     """
 
     mixes: Callable[[Scoreboard], dict[str, Mix]]
     processes: list[int]
-    seconds: float
-    round_trips_ms: tuple[int, ...] = ()
+    round_trip_ms: float = 0
 
 
 PARTS = {
-    "lookups": Part(lookups, [1, 12], 3.0),
-    "searches": Part(searches, [1], 2.0),
-    "network": Part(lookups, [1, 12], 2.0, round_trips_ms=(1, 5)),
+    "lookups": Part(lookups, [1, 12]),
+    "searches": Part(searches, [1]),
+    "network": Part(lookups, [1, 12], round_trip_ms=1),
 }
 
 
@@ -152,9 +151,9 @@ def rate_of(together: Sequence[Round]) -> float:
 
 
 class Report(NamedTuple):
-    """One process's rounds by round trip and mix, all its writes, and the growth of the points."""
+    """One process's rounds by mix, all its writes, and the growth of the points."""
 
-    rounds: dict[tuple[int, str], list[Round]]
+    rounds: dict[str, list[Round]]
     writes: int
     increase: int | None
 
@@ -162,6 +161,7 @@ class Report(NamedTuple):
 def run_rounds(
     part: Part,
     rounds: int,
+    seconds: float,
     network: DelayedNetwork | None,
     board: Scoreboard,
     place: Place,
@@ -173,13 +173,13 @@ def run_rounds(
     barrier()
     writes = sum(run_round(mix, 0).writes for mix in mixes.values())  # warms up
 
-    measured: dict[tuple[int, str], list[Round]] = {}
-    for _, round_trip_ms, name in product(range(rounds), part.round_trips_ms or [0], mixes):
+    if network is not None:
+        network.add_delay()
+    measured: dict[str, list[Round]] = {}
+    for _, name in product(range(rounds), mixes):
         barrier()
-        if network is not None:
-            network.set_round_trip(round_trip_ms)
-        done = run_round(mixes[name], part.seconds)
-        measured.setdefault((round_trip_ms, name), []).append(done)
+        done = run_round(mixes[name], seconds)
+        measured.setdefault(name, []).append(done)
         writes += done.writes
     barrier()
     if network is not None:
@@ -187,22 +187,19 @@ def run_rounds(
     return Report(measured, writes, board.total() - before if place.index == 0 else None)
 
 
-def measure(
-    system: System, part: Part, processes: int, rounds: int, network: DelayedNetwork | None
-) -> Iterator[Row]:
-    """Yield a row for each round trip and mix. Exits if the system has miscounted."""
+def measure(system: System, processes: int, work: Callable[..., Report]) -> Iterator[Row]:
+    """Yield a row for each mix. Exits if the system has miscounted."""
     load = Load(processes, RECORDS)
-    reports: list[Report] = in_processes(system, load, partial(run_rounds, part, rounds, network))
+    reports: list[Report] = in_processes(system, load, work)
     if reports[0].increase != sum(report.writes for report in reports):
         sys.exit(f"{system.name} has lost or doubled a change under {load}")
 
-    for round_trip_ms, mix in reports[0].rounds:
-        by_process = (report.rounds[round_trip_ms, mix] for report in reports)
+    for mix in reports[0].rounds:
+        by_process = (report.rounds[mix] for report in reports)
         rates = list(map(rate_of, zip(*by_process, strict=True)))
         yield {
             "system": system.name,
             "store": system.store,
-            "round_trip_ms": round_trip_ms,
             "processes": processes,
             "mix": mix,
             "per_s": round(statistics.mean(rates), 1),
@@ -228,29 +225,25 @@ def main() -> None:
     parser.add_argument("part", choices=PARTS)
     parser.add_argument("--processes", type=int, nargs="+", help="the numbers of processes")
     parser.add_argument("--rounds", type=int, default=3, help="rounds for each figure")
-    parser.add_argument("--seconds", type=float, help="the duration of a round")
+    parser.add_argument("--seconds", type=float, default=2.0, help="the duration of a round")
     options, began_at = parser.parse_args(), time.monotonic()
-    usual = PARTS[options.part]
-    part = usual._replace(
-        processes=options.processes or usual.processes, seconds=options.seconds or usual.seconds
-    )
-    output = describe_run(*PEERS) | {"rounds": options.rounds, "seconds": part.seconds}
+    part = PARTS[options.part]
+    output = describe_run(*PEERS) | {"rounds": options.rounds, "seconds": options.seconds}
     output["peers"]["SQLite"] = sqlite3.sqlite_version
     scoreboards.preload()
 
     network = None
-    if part.round_trips_ms:
+    if part.round_trip_ms:
         network = DelayedNetwork()
-        output["measured_round_trips_ms"] = {
-            wanted: round(network.calibrate(wanted), 2) for wanted in part.round_trips_ms
-        }
+        output["round_trip_ms"] = round(network.calibrate(part.round_trip_ms), 2)
         network.remove_delay()
 
     rows = []
+    work = partial(run_rounds, part, options.rounds, options.seconds, network)
     with running_systems(network) as systems:
-        for processes in part.processes:
+        for processes in options.processes or part.processes:
             for system in systems:
-                for row in measure(system, part, processes, options.rounds, network):
+                for row in measure(system, processes, work):
                     print(f"{time.monotonic() - began_at:3.0f} s", *row.values(), file=sys.stderr)
                     rows.append(row)
     output |= {"rows": rows, "total_s": round(time.monotonic() - began_at)}

@@ -67,7 +67,6 @@ MODELS = (
     two_phase(7, tlc=True),
     two_phase(8, tlc=True),
     two_phase(9, tlc=False),
-    two_phase(10, tlc=False),
     Model(
         "teaching_concurrency.py:Regular",
         ("n=8",),

@@ -1,9 +1,11 @@
 """Runs the job of same_job.py on three replicas of Quorate, etcd, ZooKeeper, NATS and PostgreSQL.
 
 The part `rates` measures operations per second with one blocking caller in each process, and the
-part `tasks` does so with many asyncio tasks. The part `faults` kills or freezes the leader while
-three processes write. The run is aborted if a system loses a change, or applies one twice although
-no call has failed. Under scripts/with-delay, every link has the delay of a network.
+part `tasks` does so with many asyncio tasks. The part `stores` compares Quorate's cluster with its
+store on PostgreSQL. The part `faults` kills or freezes the leader while three processes write.
+
+The run is aborted if a system loses a change, or applies one twice although no call has failed.
+Under scripts/with-delay, every link has the delay of a network.
 
 To run all parts: `make bench PART=clusters`. ARGS=--help lists the options.
 """
@@ -36,8 +38,8 @@ from benchmarks.objects import Barrier, Load, Row, System, in_processes
 from benchmarks.same_job import RECORDS, Round, describe_run, lookups, rate_of, run_round
 from benchmarks.scoreboards import Scoreboard, first_players
 
-PROCESSES = 1, 12
-ROUNDS = {"rates": 5, "tasks": 5, "faults": 10}
+PROCESSES = {"rates": (1, 12), "stores": (1, 2, 4, 12)}
+ROUNDS = {"rates": 5, "stores": 3, "tasks": 5, "faults": 10}
 JVM_WARM_UP_ROUNDS = 6
 WARM_UP_WRITES = 3
 """How often each process runs a mix before it is measured. The reads in between are enough
@@ -75,6 +77,10 @@ SETUPS = {
         Setup("Django", servers.postgresql, scoreboards.django_model),
         Setup("state machine", servers.quorate, scoreboards.state_machine),
         Setup("one UPDATE", servers.postgresql, partial(scoreboards.sql, in_one_statement=True)),
+    ],
+    "stores": [
+        QUORATE._replace(name="a cluster"),
+        Setup("PostgreSQL", servers.postgresql, scoreboards.replicated),
     ],
     "tasks": [
         QUORATE._replace(connect_async=async_clients.replicated),
@@ -300,9 +306,10 @@ def main() -> None:
     scoreboards.preload()
 
     if options.part != "faults":
-        shapes = {str(processes): (processes, 1) for processes in PROCESSES}
         if options.part == "tasks":
             shapes = {"{} × {}".format(*shape): shape for shape in tasks.SHAPES}
+        else:
+            shapes = {str(processes): (processes, 1) for processes in PROCESSES[options.part]}
         output |= {"seconds": options.seconds, "jvm_warm_up_rounds": JVM_WARM_UP_ROUNDS}
         rows = measure_rates(setups, shapes, rounds, options.seconds)
     else:

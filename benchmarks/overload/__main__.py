@@ -1,7 +1,7 @@
 """Overloads three replicas on real processes, and prints the results as JSON.
 
 The part `costs` measures the leader's CPU time for a handshake, a frame and a command. In the part
-`crowd`, the leader of many lock holders is killed, frozen or stopped. In the part `surge`, clients
+`crowd`, the leader of many lock holders is killed or frozen. In the part `surge`, clients
 offer a multiple of the capacity of Quorate or etcd; that part limits the replicas' CPU time, and
 needs root. To run all parts: `make bench PART=overload`.
 """
@@ -39,12 +39,11 @@ SETTLED_S = 15
 CROWDS = (
     (400, SETTLED_S, "killed"),
     (400, SETTLED_S, "frozen"),
-    (400, SETTLED_S, "stopped"),
     (1000, SETTLED_S, "killed"),
     (400, 1, "killed"),
 )
 """The number of clients, the seconds since the last of them has started, and the leader's fault."""
-FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP, "stopped": signal.SIGTERM}
+FAULTS = {"killed": signal.SIGKILL, "frozen": signal.SIGSTOP}
 CURVES = "X25519", "P-384"
 """For the key exchange of TLS. The first is OpenSSL's default. Some systems prefer the second."""
 OPENSSL_CONF = """openssl_conf = modules
@@ -59,7 +58,7 @@ CORES = 0.2
 """The CPU limit of the three replicas together. Without it, the clients would be the bottleneck.
 Quorate's replicas need about 0.07 cores when they are idle, so a limit near that starves them."""
 PERIOD_US = 20_000
-MULTIPLES = 1, 2, 4, 6
+MULTIPLES = 2, 6
 NORMAL_MULTIPLE = 0.25
 SURGE_S = 10
 SETTLING_S = 4

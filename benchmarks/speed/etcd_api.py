@@ -133,8 +133,8 @@ def _with_native_client(rounds: Rounds, scratch: Path) -> list[Row]:
         LocalCluster(scratch / "on", 3, 0, etcd=True) as on,
     ):
         loads: dict[str, Load] = {
-            "off": partial(load_quorate, off, off.connection_string),
-            "on": partial(load_quorate, on, on.connection_string),
+            "off": partial(load_quorate, off),
+            "on": partial(load_quorate, on),
         }
         return rounds.compare(loads, NATIVE_SHAPES, "cpu_us")
 

@@ -8,7 +8,6 @@ Command: `python -m benchmarks.speed service`.
 import contextlib
 import json as jsons
 import re
-import ssl
 import subprocess
 import tempfile
 import time
@@ -58,7 +57,7 @@ def service_command(
     with contextlib.ExitStack() as stack:
         scratch = stack.enter_context(tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-"))
         ours = stack.enter_context(LocalCluster(Path(scratch) / "quorate", 3, 0))
-        loads = [partial(load_quorate, ours, ours.connection_string)]
+        loads = [partial(load_quorate, ours)]
         if etcd:
             theirs = stack.enter_context(started_etcd(etcd.resolve(), Path(scratch) / "etcd"))
             loads.append(partial(load_etcd, theirs))
@@ -84,18 +83,11 @@ def _median(rows: list[dict[str, Any]]) -> dict[str, Any]:
 
 
 @contextlib.contextmanager
-def started_etcd(
-    programs: Path, directory: Path, *, certificates: Path | None = None
-) -> Iterator[Etcd]:
-    """Three local etcd processes with default settings.
-
-    With `certificates`, the directory of a secure Quorate cluster, they use TLS as that does.
-    """
-    scheme, ports = ("https", (2480, 2479)) if certificates else ("http", (2380, 2379))
+def started_etcd(programs: Path, directory: Path) -> Iterator[Etcd]:
+    """Three local etcd processes with default settings."""
     peers, clients = (
-        {f"e{i}": f"{scheme}://127.0.0.1:{i}{port}" for i in (1, 2, 3)} for port in ports
+        {f"e{i}": f"http://127.0.0.1:{i}{port}" for i in (1, 2, 3)} for port in (2380, 2379)
     )
-    ca = str(certificates / "ca.pem") if certificates else ""
     directory.mkdir()
     processes: list[subprocess.Popen[bytes]] = []
     try:
@@ -110,15 +102,11 @@ def started_etcd(
                 "--initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
                 "--log-level": "error",
             }
-            if certificates:
-                files = ("--cert-file", "--key-file", "--peer-cert-file", "--peer-key-file")
-                flags |= dict.fromkeys(files, str(certificates / "n1.pem"))
-                flags["--peer-trusted-ca-file"] = ca  # peers must then show a certificate
             command = [str(programs / "etcd"), *(word for pair in flags.items() for word in pair)]
             quiet = subprocess.DEVNULL
             processes.append(subprocess.Popen(command, stdout=quiet, stderr=quiet))
-        leader = _leader(list(clients.values()), ca)
-        yield Etcd([str(programs / "etcdload"), "-endpoints", leader, "-ca", ca], processes)
+        leader = _leader(list(clients.values()))
+        yield Etcd([str(programs / "etcdload"), "-endpoints", leader], processes)
     except FileNotFoundError as error:
         raise UsageError(f"there is no etcd in {programs}: scripts/peers builds it") from error
     finally:
@@ -127,15 +115,14 @@ def started_etcd(
             process.wait()
 
 
-def _leader(urls: list[str], ca: str) -> str:
+def _leader(urls: list[str]) -> str:
     """The address of the leader, at which etcd is fastest. Raises UsageError if there is none."""
-    context = ssl.create_default_context(cafile=ca) if ca else None
     end = time.monotonic() + START_S
     while time.monotonic() < end:
         for url in urls:
             with contextlib.suppress(OSError):
                 ask = urllib.request.Request(f"{url}/v3/maintenance/status", data=b"{}")
-                with urllib.request.urlopen(ask, timeout=1, context=context) as answer:
+                with urllib.request.urlopen(ask, timeout=1) as answer:
                     status = jsons.load(answer)
                 if status.get("leader") == status["header"]["member_id"]:
                     return url
@@ -143,12 +130,10 @@ def _leader(urls: list[str], ca: str) -> str:
     raise UsageError(f"etcd has no leader after {START_S:.0f} s")
 
 
-def load_quorate(
-    cluster: LocalCluster, connection: str, operation: str, **settings: Any
-) -> dict[str, Any]:
-    """Measure one load on Quorate, by the user of a connection string."""
+def load_quorate(cluster: LocalCluster, operation: str, **settings: Any) -> dict[str, Any]:
+    """Measure one load on Quorate."""
     cpu_s = partial(used_s, cluster.processes.values())
-    measured = run(load(connection, operation=operation, used_s=cpu_s, **settings))
+    measured = run(load(cluster.connection_string, operation=operation, used_s=cpu_s, **settings))
     return {"system": "quorate", **msgspec.structs.asdict(measured)}
 
 

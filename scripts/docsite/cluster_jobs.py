@@ -13,16 +13,17 @@ FAULTS = "killed", "silent"
 
 def parts() -> Parts:
     """Return the values of the page's placeholders."""
-    rates, loopback, tasks, faults = (
-        load_result(f"clusters-{name}") for name in ("rates", "loopback", "tasks", "faults")
+    rates, stores, tasks, faults = (
+        load_result(f"clusters-{name}") for name in ("rates", "stores", "tasks", "faults")
     )
     return {
         "rates": rates,
+        "stores": stores,
         "tasks": tasks,
         "faults": faults,
         "round_trip": round_trip(rates),
         "rate_table": _rate_table(rates, "processes × operations"),
-        "loopback_table": _median_table(loopback),
+        "store_table": _rate_table(stores, "processes × operations"),
         "task_table": _rate_table(tasks, "processes × tasks × operations"),
         "fault_table": _fault_table(faults),
         "slow": _slow_leader(),
@@ -54,17 +55,6 @@ def _rate_table(result: Row, heading: str) -> str:
         }
         lines.append((load, *(cells.get(name, "–") for name in result["systems"])))
     return table((heading, *result["systems"]), lines)
-
-
-def _median_table(result: Row) -> str:
-    """Tabulate only the medians, and leave out the local reads, which no delay affects."""
-    rounds = grouped(result["rows"], "load", "system")
-    lines = []
-    for load in grouped(result["rows"], "load"):
-        if "local" not in load:
-            rates = [median(row["per_s"] for row in rounds[load, it]) for it in result["systems"]]
-            lines.append((load, *(bold_if(f"{it:,.0f}", it == max(rates)) for it in rates)))
-    return table(("processes × operations", *result["systems"]), lines)
 
 
 def _fault_table(result: Row) -> str:

@@ -12,7 +12,6 @@ def parts() -> Parts:
     """Return the values of the page's placeholders."""
     return {
         "throughput": _throughput(),
-        "security": _security(),
         "reads": _reads(),
         "sizing": _sizing(),
         "large_store": _large_store(),
@@ -43,19 +42,6 @@ def _throughput() -> str:
         for labels, pair in _loads(load_result("service")).items()
     ]
     return table(("", "callers/connections", *headings), rows)
-
-
-def _security() -> Parts:
-    def change(rate: Row) -> str:
-        percents = [100 * (ratio - 1) for ratio in rate["ratios"]]
-        return f"{100 * (rate['ratio'] - 1):+.0f} % ({span(percents, '+.0f')})"
-
-    found = load_result("security")
-    rows = [
-        (*labels, *(change(row["per_second"]) for row in pair))
-        for labels, pair in _loads(found).items()
-    ]
-    return found | {"table": table(("", "callers/connections", "Quorate", "etcd"), rows)}
 
 
 def _reads() -> Parts:

@@ -30,15 +30,11 @@ def _of_systems(rows: dict[str, Row], columns: dict[str, str]) -> str:
 
 
 def _failing_holders() -> Parts:
-    def labelled(result: Row, client: str) -> dict[str, Row]:
-        rows = {}
-        for row in result["rows"]:
-            label = f"{SYSTEMS.get(row['system'], row['system'])} {row['version']}"
-            rows[f"{label}, {client}" if row["system"].startswith("quorate") else label] = row
-        return rows
+    def label(row: Row) -> str:
+        name = f"{SYSTEMS.get(row['system'], row['system'])} {row['version']}"
+        return f"{name}, {row['client']}" if row["system"].startswith("quorate") else name
 
     found = load_result("locks")
-    systems = labelled(found, "asyncio")
     trouble = {
         "two holders (s): work outlasts the lease": "both_s_in_a_long_body",
         "after a pause": "both_s_after_a_pause",
@@ -46,17 +42,8 @@ def _failing_holders() -> Parts:
         "take-over (s): after a kill": "taken_over_s_after_a_kill",
         "after a pause began": "taken_over_s_after_a_pause_began",
     }
-    cost = {
-        "acquire and release, median ms: alone": "median_ms_1",
-        "64 contenders": "median_ms_64",
-        "longest": "longest_ms_64",
-    }
-    blocking = labelled(load_result("locks-blocking"), "blocking")
-    return {
-        "ttl_s": found["ttl_s"],
-        "trouble": _of_systems(blocking | systems, trouble),
-        "cost": _of_systems(systems, cost),
-    }
+    rows = {label(row): row for row in found["rows"]}
+    return {"ttl_s": found["ttl_s"], "trouble": _of_systems(rows, trouble)}
 
 
 def _costs() -> Parts:

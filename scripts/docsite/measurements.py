@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from docsite import cluster_jobs, growth, key_speeds, lock_speeds, object_jobs, overload
 from docsite.markup import fill, table
-from docsite.results import Parts, grouped, load_result, measured, table_of
+from docsite.results import Parts, load_result, measured, table_of
 
 
 def pages() -> dict[str, str]:
@@ -18,7 +18,7 @@ def pages() -> dict[str, str]:
         "overload": overload.parts,
         "growth": growth.parts,
         "byzantine": _byzantine,
-        "workbench": lambda: _checkers() | _mutants(),
+        "workbench": _checkers,
     }
     paths = {f"measurements/{name}.md": load_parts for name, load_parts in parts.items()}
     return {path: fill(path, measured=measured, **load()) for path, load in paths.items()}
@@ -51,7 +51,6 @@ def _byzantine() -> Parts:
     rate = {"per second": "{per_second:,.0f}", "ratio": "{ratio:.2f}"}
     served = {"system": "{system}", "load": "{operation}", **rate}
     served |= {"p50/p99 ms": "{p50_ms:.1f}/{p99_ms:.1f}", "CPU µs": "{cpu_us:.0f}"}
-    attacked = {"adversary": "{adversary}", **rate}
     returns = {
         "disk": "{disk}",
         "seconds": "{seconds:.1f}",
@@ -61,12 +60,8 @@ def _byzantine() -> Parts:
         "failed writes": "{failed}",
     }
     restarts = (row | {"fetched_mb": row["fetched_bytes"] / 1e6} for row in catch_up["returns"])
-    attacks = [row | {"adversary": row["adversary"] or "none"} for row in found["attacked"]]
     return found | {
         "served": table_of(found["served"], served),
-        "calm_per_s": f"{attacks[0]['per_second']:,.0f}",
-        "attacked": table_of(attacks[1:], attacked),
-        "violations": sum(row["verdict"] != "holds" for row in attacks),
         "catch_up": catch_up | {"table": table_of(restarts, returns)},
     }
 
@@ -86,15 +81,3 @@ def _checkers() -> Parts:
     peers = "TLC", "Stateright"
     headings = ("model", "states", "CPU s: Quorate", *peers, "memory, MB: Quorate", *peers)
     return found | {"table": table(headings, rows)}
-
-
-def _mutants() -> Parts:
-    found = load_result("ablation")
-    halves = grouped(found["rows"], "held_out")
-    searches = "timed_s", "with_walks_s"
-    rows = [
-        (name, len(half), *(sum(row[search] is None for row in half) for search in searches))
-        for name, half in (("tuning", halves[False]), ("held out", halves[True]))
-    ]
-    headings = "half", "mutants", "missed by timed runs", "missed with walks"
-    return {"limit_s": f"{found['limit_s']:g}", "halves": table(headings, rows)}

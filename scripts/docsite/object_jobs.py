@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from docsite.markup import bold_if, table
-from docsite.results import Parts, Row, grouped, load_result
+from docsite.results import Parts, Row, load_result
 
 Rates = dict[str, dict[str, float]]
 """Operations per second, by the label of the load and then by that of the system."""
@@ -14,7 +14,7 @@ def parts() -> Parts:
     return {
         "lookups": _comparison(load_result("objects-lookups")),
         "searches": _comparison(load_result("objects-searches")),
-        "network": _over_network(),
+        "network": _comparison(load_result("objects-network")),
         "method_table": _cost_table(load_result("objects-methods")["rows"]),
         "counters": _counters(),
         "embedded": _embedded(),
@@ -56,15 +56,6 @@ def _rounds_text(result: Row) -> str:
 def _comparison(result: Row) -> Parts:
     rates = _rate_table(rates_of(result["rows"]))
     return result | {"table": rates, "rounds_text": _rounds_text(result)}
-
-
-def _over_network() -> Parts:
-    found = load_result("objects-network")
-    by_delay = grouped(found["rows"], "round_trip_ms")
-    return {
-        "tables": {ms: _rate_table(rates_of(rows)) for ms, rows in by_delay.items()},
-        "rounds_text": _rounds_text(found),
-    }
 
 
 def _counters() -> Parts:

@@ -99,7 +99,7 @@ class ImportGraph:
 
     @cached_property
     def _texts(self) -> dict[Path, str]:
-        folders = (ROOT / "src", ROOT / "scripts", ROOT / "benchmarks/speed", TESTS)
+        folders = (ROOT / "src", ROOT / "scripts", TESTS)
         return {file: file.read_text() for folder in folders for file in folder.rglob("*.py")}
 
     @cached_property

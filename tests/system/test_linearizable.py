@@ -14,7 +14,6 @@ import msgspec
 import pytest
 
 import quorate
-from benchmarks.speed.recorded_user import User
 from quorate import AsyncClient, AsyncReplicated
 from quorate.store.transports.native.reads import PendingReads
 from quorate.testing import FaultyCluster
@@ -26,6 +25,7 @@ from quorate.workbench.history import (
     check_history,
     report,
 )
+from support.system.recorded_user import User
 from support.waiting import HANG_S
 
 CLIENTS = 4

@@ -9,7 +9,6 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
-from benchmarks.speed.recorded_user import User
 from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import run as quorate
 from quorate.cli.service.serve import ALLOW_BYZANTINE
@@ -28,6 +27,7 @@ from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
 from support.system.cluster import replicas
+from support.system.recorded_user import User
 
 USERS, EACH = 6, 8
 PATIENT_S = 300.0

@@ -3,11 +3,8 @@ package main
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"flag"
 	"fmt"
-	"os"
 	"sort"
 	"strings"
 	"sync"
@@ -23,17 +20,8 @@ func main() {
 	secs := flag.Float64("secs", 8, "")
 	size := flag.Int("size", 64, "value bytes")
 	op := flag.String("op", "put", "put | get (linearizable) | sget (serializable) | watch (create one, and keep it)")
-	ca := flag.String("ca", "", "a PEM file with the CA, for TLS")
 	flag.Parse()
 	config := clientv3.Config{Endpoints: strings.Split(*eps, ","), DialTimeout: 5 * time.Second}
-	if *ca != "" {
-		pem, err := os.ReadFile(*ca)
-		if err != nil {
-			panic(err)
-		}
-		config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
-		config.TLS.RootCAs.AppendCertsFromPEM(pem)
-	}
 	var cs []*clientv3.Client
 	for i := 0; i < *conns; i++ {
 		c, err := clientv3.New(config)

@@ -13,7 +13,6 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
-from benchmarks.speed.recorded_user import User
 from quorate import Code, InvalidArgument, OutcomeUnknown, RequestFailed, Unavailable, UsageError
 from quorate.admin.setup.local_cluster import LocalCluster
 from quorate.cli import BAD_ARGUMENTS
@@ -45,6 +44,7 @@ from quorate.store.transports.native.admin import status
 from quorate.workbench.history import KeyValue, RecordedOperation, Recorder, check_history, report
 from support.servers.ports import free_port
 from support.store.fakes import config_of, paxos_replicator
+from support.system.recorded_user import User
 from support.system.reports import reported
 from support.virtual_time import in_virtual_time
 
