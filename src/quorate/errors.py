@@ -7,6 +7,11 @@ from quorate._util.exports import exported_by
 class QuorateError(Exception):
     """The base class of all of Quorate's own exceptions."""
 
+    def __reduce__(self) -> tuple[object, ...]:
+        # By default, unpickling calls the constructor with the message, which a subclass such as
+        # `InDoubt` rejects. A worker that raised that error would then break its process pool.
+        return _restored, (type(self), self.args), vars(self)
+
 
 @exported_by("quorate")
 class UsageError(QuorateError):
@@ -71,3 +76,10 @@ class DataLost(StorageError):
         condition = "If this is a replica of the service, and the other members are healthy"
         super().__init__(f"{problem}. {condition}, {advice}")
         self.problem = problem
+
+
+def _restored(cls: type[QuorateError], args: tuple[object, ...]) -> QuorateError:
+    """Create an error without calling its constructor. Pickle then sets its attributes."""
+    error = cls.__new__(cls)
+    error.args = args
+    return error

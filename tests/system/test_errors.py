@@ -8,13 +8,16 @@ import pytest
 from msgspec.structs import replace
 
 import quorate
+import quorate.sql
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.admin.setup.local_cluster_configs import prepare
+from quorate.errors import DataLost
 from quorate.store.api.errors import error_for
 from quorate.store.api.limits import VALUE_BYTES_MAX
 from quorate.store.config.files import load_config
 from quorate.store.replication.paxos import replicator
 from quorate.store.replication.paxos.proposals import Proposals
+from quorate.store.transports.native.cluster_pin import WrongCluster
 from support.simulator import World, simulate, start_service
 from support.system.bootstrap import serve_on
 
@@ -111,6 +114,25 @@ def test_a_worker_can_send_any_error_to_its_parent(error: ServiceError) -> None:
     copy = pickle.loads(pickle.dumps(error))
     assert (type(copy), str(copy)) == (type(error), str(error))
     assert (copy.code, copy.retryable) == (error.code, error.retryable)
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        quorate.sql.InDoubt("transfer-7", "the store did not respond"),
+        quorate.sql.HeuristicMixed("transfer-7", "billing"),
+        WrongCluster("n1:7001", "ours", "theirs"),
+        DataLost("the log has a hole", "n1"),
+    ],
+    ids=lambda error: type(error).__name__,
+)
+def test_an_error_with_its_own_constructor_reaches_the_parent_whole(error):
+    """These constructors take other arguments than the message that they build.
+
+    The parent needs the attributes, such as the id with which it asks for a transaction's outcome.
+    """
+    copy = pickle.loads(pickle.dumps(error))
+    assert (type(copy), str(copy), vars(copy)) == (type(error), str(error), vars(error))
 
 
 def test_the_error_for_a_code_has_that_code() -> None:

@@ -360,9 +360,6 @@ class ResultTruncated(ServiceError):
         super().__init__(message)
         self.result = result
 
-    def __reduce__(self) -> tuple[type[ResultTruncated], tuple[str, WriteResult]]:
-        return ResultTruncated, (str(self), self.result)
-
 
 def unresolvable(advice: str) -> Resolver:
     """Return the `resolve` of a write whose outcome cannot be found out. It raises `advice`."""
