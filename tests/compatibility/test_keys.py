@@ -49,17 +49,28 @@ async def stored_records(cluster):
         return [json.loads(item) for name in tables for item in document.table(name).values()]
 
 
-@pytest.mark.parametrize("version", ["0.2.0", "0.3.0", "0.3.0+6eca920ed"])
-def test_the_keys_of_an_earlier_release_stop_each_call(client, postgres_server, version):
-    """The object's keys and the table's rows are those that the release has stored."""
+@pytest.mark.parametrize(
+    ("version", "of_others"),
+    [
+        ("0.2.0", "repeated"),
+        ("0.3.0", "repeated"),
+        ("0.3.0+6eca920ed", "repeated"),
+        ("0.4.0", "rejected"),
+    ],
+)
+def test_the_keys_of_a_release_stop_each_call(client, postgres_server, version, of_others):
+    """The object's keys and the table's rows are those that the release has stored.
+
+    A call with other arguments must not run either. It is rejected if the digests can be compared.
+    """
     recording, database = recorded(version, "keys.json"), postgres_server.create_database()
     for key, value in recording["object"].items():
         client.put(key, bytes.fromhex(value))
     call_sql(client, database.url(), "", {})  # creates the tables
     database.sql(*(f"INSERT INTO quorate_keys VALUES ('{id}', 0)" for id in recording["rows"]))
-    for calls in requests(), OTHER_REQUESTS:
-        assert call_object(client, "old ", calls) == dict.fromkeys(calls, "repeated")
-        assert call_sql(client, database.url(), "old ", calls) == dict.fromkeys(calls, "repeated")
+    for calls, outcome in (requests(), "repeated"), (OTHER_REQUESTS, of_others):
+        assert call_object(client, "old ", calls) == dict.fromkeys(calls, outcome)
+        assert call_sql(client, database.url(), "old ", calls) == dict.fromkeys(calls, outcome)
 
 
 def test_an_earlier_release_finds_a_digest_that_matches_each_call(cluster, client, postgres_server):
