@@ -440,10 +440,6 @@ BENCHMARKS = {
         record("shards", "-m benchmarks.shards"),
     ),
     "service": Part("the path of a read or a write", script("peers"), speed("service", ETCD)),
-    "reads": Part(
-        "how a Paxos cluster or its clients confirm reads. Needs root",
-        record("reads", "-m benchmarks.reads []", delay_us=ONE_MS),
-    ),
     "sizing": Part("what a replica keeps for a client, a watch or a lock", speed("sizing")),
     "store": Part("the store or snapshots", speed("store")),
     "etcd-api": Part("etcd's API", script("peers"), speed("etcd-api", ETCD)),

@@ -31,7 +31,7 @@ from benchmarks.machine import describe_machine
 from benchmarks.overload import callers
 from benchmarks.overload.callers import Connect, Worker, workers
 
-ROUNDS = {"costs": 2, "crowd": 3, "surge": 2}
+ROUNDS = {"costs": 2, "crowd": 2, "surge": 2}
 PROCESSES = 2
 CLIENTS = 24
 SETTLED_S = 15

@@ -1,7 +1,5 @@
 """The tables of the page on plain keys and on the sizing of a replica."""
 
-from statistics import median
-
 from docsite.markup import span, table
 from docsite.results import Parts, Row, grouped, load_result, table_of
 
@@ -12,7 +10,6 @@ def parts() -> Parts:
     """Return the values of the page's placeholders."""
     return {
         "throughput": _throughput(),
-        "reads": _reads(),
         "sizing": _sizing(),
         "large_store": _large_store(),
         "etcd": _etcd_api(),
@@ -42,21 +39,6 @@ def _throughput() -> str:
         for labels, pair in _loads(load_result("service")).items()
     ]
     return table(("", "callers/connections", *headings), rows)
-
-
-def _reads() -> Parts:
-    found = load_result("reads")
-    rows = []
-    for connections, rounds in found["rounds"].items():
-        ratios = [each["client"]["per_s"] / each["leader"]["per_s"] for each in rounds]
-        rates = (round(median(each[way]["per_s"] for each in rounds)) for way in rounds[0])
-        rows.append((connections, *rates, f"{median(ratios):.2f} ({span(ratios, '.2f')})"))
-    headings = "connections", "reads per second: the leader asks", "the client asks", "ratio"
-    return found | {
-        "table": table(headings, rows),
-        "round_count": len(rounds),
-        "frozen": span(found["frozen_ms"]),
-    }
 
 
 def _sizing() -> Parts:
