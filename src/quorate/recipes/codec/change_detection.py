@@ -43,7 +43,7 @@ class Check:
     Args:
         count: How many objects an observation has. The conditions call them `seen0`, `seen1`, ...
         conditions: Expressions, of which one is true if `part` has changed.
-        setup: A statement that runs before the conditions. It may fail if `part` has changed.
+        setup: A statement that runs before the conditions.
         is_immutable: Whether only `object.__setattr__` can change such a part.
 
     Attributes:
@@ -63,7 +63,7 @@ def changed(observations):
             {setup}
             if {" or ".join(conditions)}:
                 found.append(part)
-        except (AttributeError, ValueError):  # an attribute was deleted, or the length differs
+        except AttributeError:  # an attribute was deleted
             found.append(part)
     return found
 """
@@ -117,12 +117,14 @@ def _expression_for(attribute: str) -> str:
 def _short_check(length: int, *views: str) -> Check:
     """Return the check of a container for which each of the expressions `views` has this length."""
     names = [f"item{index}" for index in range(length * len(views))]
-    setup = "; ".join(
+    unpacking = "; ".join(
         f"[{', '.join(names[number * length : (number + 1) * length])}] = {view}"
         for number, view in enumerate(views)
     )
+    # Catching the ValueError of another length would also swallow that of a signal handler.
+    setup = f"if (has_length := len(part) == {length}): {unpacking}"
     conditions = [f"{name} is not seen{index}" for index, name in enumerate(names)]
-    return Check(len(names), conditions or ["False"], setup=setup)
+    return Check(len(names), ["not has_length", *conditions], setup=setup)
 
 
 _MEMBERS_DIFFER = ["len(part) != len(seen0)", "seen0 and any(map(is_not, part, seen0))"]
