@@ -39,6 +39,7 @@ def test_a_handler_that_does_not_end_is_named(
     assert {"check": "Endless(me='a')", "simulate": "--seed"}[command] in err.split()
 
 
+@pytest.mark.slow
 def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
     with parallel.executor_for(2, begin=hang_detector.watch) as pool:
         assert pool is not None

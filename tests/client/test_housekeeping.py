@@ -42,6 +42,7 @@ async def leave_keys(admin: quorate.AsyncClient, used_share: float, where: Any =
     return used
 
 
+@pytest.mark.slow
 @on_site
 async def test_closed_carts_never_fill_the_store(site: Site) -> None:
     await site.client.set_limits(quota_bytes=600_000)

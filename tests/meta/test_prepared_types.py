@@ -47,6 +47,7 @@ def unprepared_types(source: str) -> Iterator[ast.expr]:
                 yield kind
 
 
+@pytest.mark.slow
 def test_each_type_is_prepared_before_msgspec_uses_it() -> None:
     violations = [
         f"{file.relative_to(PACKAGE)}:{node.lineno}: {ast.unparse(node)}"

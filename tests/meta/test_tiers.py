@@ -44,6 +44,7 @@ def test_unmarked_mysql(): program("mysqld")
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tier", "passed", "advised"),
     [

@@ -109,6 +109,7 @@ async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_move
     assert not raised.value.retryable  # it has not waited for its timeout
 
 
+@pytest.mark.slow
 @on_site
 async def test_all_disks_of_an_idle_cluster_are_replaced_in_turn(site: PbftSite) -> None:
     with with_small_window():

@@ -24,6 +24,7 @@ def test_a_generated_scenario_keeps_the_promises(seed: int) -> None:
     simulate(scenario, seeds=[seed])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TABLE)
 def test_a_scenario_of_the_table_keeps_the_promises_on_simulated_hosts(name: str) -> None:
     simulate(functools.partial(play, TABLE[name]), seeds=1)

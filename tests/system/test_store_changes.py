@@ -40,6 +40,7 @@ async def production_after_a_trial(world: World) -> PaxosSite:
     return site
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", [Volume.OTHER_STORE, Volume.COPY])
 @simulate(seeds=2)
 async def test_keys_and_recipes_follow_to_another_store_and_back(

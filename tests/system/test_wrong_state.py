@@ -74,6 +74,7 @@ def contents(directory: Path) -> list[bytes]:
     return sorted(file.read_bytes() for file in directory.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_busy", [False, True])
 @pytest.mark.parametrize("is_leader", [False, True])
 def test_only_the_wrong_replica_stops_and_is_named(is_leader: bool, is_busy: bool) -> None:

@@ -37,6 +37,7 @@ def test_a_value_can_be_read_from_stdin_and_written_to_stdout_unchanged(
     assert capfdbinary.readouterr().out == value
 
 
+@pytest.mark.slow
 def test_keys_and_values_may_be_any_bytes(capfdbinary: pytest.CaptureFixture[bytes]) -> None:
     key, value = map(os.fsdecode, (b"key \xff", b"\xfe"))
     assert run(["put", key, value]) == run(["get", key]) == run(["del", key]) == 0

@@ -55,6 +55,7 @@ def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
         assert "shared" in capfd.readouterr().out
 
 
+@pytest.mark.slow
 def test_the_crontab_of_the_guide_is_silent_on_standby_and_keeps_the_exit_code(
     client: Client, capfd: pytest.CaptureFixture[str]
 ) -> None:

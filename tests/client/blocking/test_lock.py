@@ -363,6 +363,7 @@ def test_an_interrupted_release_is_deferred_only_once(client: Client, scope: moc
     release()
 
 
+@pytest.mark.slow
 def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -379,6 +380,7 @@ def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
         pool.submit(of_thread.release).result()
 
 
+@pytest.mark.slow
 def test_a_lock_needs_no_django(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(sys.modules, "django.db.backends.base.base", raising=False)
     monkeypatch.setitem(sys.modules, "django.conf", None)

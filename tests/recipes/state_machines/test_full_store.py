@@ -219,6 +219,7 @@ async def full_shelf(site: Site, name: str) -> Any:
     return shelf
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mapping", "table", "text"])
 @pytest.mark.parametrize("deletions", [[1], [11], [1, 2, 3]], ids=str)
 def test_deleting_any_share_of_any_field_makes_room_for_a_put(

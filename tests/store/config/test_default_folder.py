@@ -133,6 +133,7 @@ LAUNCHES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("launch", LAUNCHES)
 def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, launch: str) -> None:
     """Each row is a real process. A terminal is a pseudo-terminal, and a container has DYNO."""

@@ -112,6 +112,7 @@ def worlds(make: Callable[..., Property], name: str, **how: object) -> tuple[Wor
     return undeclared, declared
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PREDICATES)
 @pytest.mark.parametrize("make", [always, sometimes, at_rest, eventually])
 def test_the_checker_detects_properties_that_read_actors(

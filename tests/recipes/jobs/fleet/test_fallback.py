@@ -84,6 +84,7 @@ async def test_a_shard_that_has_recovered_does_not_move_to_the_next_new_worker(
     assert [call.host for call in fleet.calls] == ["a", "a", "a"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [(2, 3), (2, 0)], ids=["other shards", "a singleton"])
 @simulate(seeds=1)
 async def test_the_old_release_works_while_the_new_one_fails(

@@ -121,6 +121,7 @@ async def test_an_error_at_a_shutdown_is_reported_and_announces_the_restart(worl
     assert "cannot close" in record.reason
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("late_s", [3, 12], ids=["while it stops", "after it was left behind"])
 @simulate(seeds=1)
 async def test_an_error_after_a_takeover_gets_a_record_of_its_own(
