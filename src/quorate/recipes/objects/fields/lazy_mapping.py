@@ -118,7 +118,8 @@ class LazyMapping(MutableMapping[Any, Any]):
         the mapping would not be stored.
         """
         self._field = None
-        self._interrupt_loops()
+        if self._skipped:
+            self._interrupt_loops()
 
     def _note_modification(self) -> None:
         self.is_modified = True
