@@ -464,7 +464,6 @@ BENCHMARKS = {
         record("growth", "-m benchmarks.growth []"),
     ),
     "byzantine": Part("PBFT", speed("byzantine")),
-    "catch-up": Part("the state transfer of PBFT", speed("catch-up")),
     "lecture": Part(
         "a claim of the lecture, or a run that it shows. ARGS: claims",
         Step("python scripts/record_lecture.py []"),

@@ -36,7 +36,7 @@ from benchmarks.machine import describe_machine
 from support.servers.hosts import run_in_namespaces, shell
 from support.system.failover import wait_for_settled_leader
 
-ROUNDS = 3
+ROUNDS = 2
 REPLICAS = 1, 2, 3
 CALLER = 9
 """The hosts are 10.9.0.N."""

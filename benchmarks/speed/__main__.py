@@ -6,7 +6,6 @@ import click
 
 from benchmarks.speed import (
     byzantine_replicas,
-    catch_up,
     etcd_api,
     service,
     sizing,
@@ -17,7 +16,6 @@ from quorate.errors import QuorateError
 
 COMMANDS = {
     "byzantine": byzantine_replicas.byzantine_command,
-    "catch-up": catch_up.catch_up_command,
     "etcd-api": etcd_api.etcd_api_command,
     "etcd-watch": etcd_api.etcd_watch_command,
     "service": service.service_command,

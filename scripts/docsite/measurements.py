@@ -47,23 +47,11 @@ def _databases() -> Parts:
 
 
 def _byzantine() -> Parts:
-    found, catch_up = load_result("byzantine"), load_result("catch-up")
+    found = load_result("byzantine")
     rate = {"per second": "{per_second:,.0f}", "ratio": "{ratio:.2f}"}
     served = {"system": "{system}", "load": "{operation}", **rate}
     served |= {"p50/p99 ms": "{p50_ms:.1f}/{p99_ms:.1f}", "CPU µs": "{cpu_us:.0f}"}
-    returns = {
-        "disk": "{disk}",
-        "seconds": "{seconds:.1f}",
-        "fetched MB": "{fetched_mb:.0f}",
-        "writes per second": "{per_second:,.0f}",
-        "longest pause, s": "{longest_pause_s:.1f}",
-        "failed writes": "{failed}",
-    }
-    restarts = (row | {"fetched_mb": row["fetched_bytes"] / 1e6} for row in catch_up["returns"])
-    return found | {
-        "served": table_of(found["served"], served),
-        "catch_up": catch_up | {"table": table_of(restarts, returns)},
-    }
+    return found | {"served": table_of(found["served"], served)}
 
 
 def _checkers() -> Parts:
