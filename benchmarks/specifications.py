@@ -39,13 +39,13 @@ class Model(NamedTuple):
     stateright: tuple[str, ...] = ()
 
 
-def two_phase(n: int) -> Model:
+def two_phase(n: int, tlc: bool) -> Model:
     """Two-phase commit with `n` participants."""
     participants = ", ".join(f"r{i}" for i in range(n))
     return Model(
         "two_phase_commit.py",
         (f"participants={n}",),
-        "transaction_commit/TwoPhase",
+        "transaction_commit/TwoPhase" if tlc else "",
         f"CONSTANT RM = {{{participants}}}\nINIT TPInit\nNEXT TPNext\nINVARIANT TPTypeOK",
         ("2pc", "check", str(n)),
     )
@@ -64,8 +64,10 @@ def natural_paxos(ballots: int) -> Model:
 
 
 MODELS = (
-    two_phase(7),
-    two_phase(8),
+    two_phase(7, tlc=True),
+    two_phase(8, tlc=True),
+    two_phase(9, tlc=False),
+    two_phase(10, tlc=False),
     Model(
         "teaching_concurrency.py:Regular",
         ("n=8",),
@@ -78,6 +80,13 @@ MODELS = (
         "lamport_mutex/MCLamportMutex",
         "CONSTANTS N = 3 MaxNat = 7 maxClock = 6 Nat <- NatOverride\nINIT Init\nNEXT Next\n"
         "INVARIANT Mutex\nCONSTRAINT ClockConstraint",
+    ),
+    Model(
+        "paxos_commit.py",
+        (),
+        "transaction_commit/PaxosCommit",
+        "CONSTANTS RM = {r1, r2} Acceptor = {a1, a2, a3} Ballot = {0, 1}\n"
+        "Majority = {{a1, a2}, {a1, a3}, {a2, a3}}\nINIT PCInit\nNEXT PCNext\nINVARIANT PCTypeOK",
     ),
     natural_paxos(2),
     natural_paxos(3),
