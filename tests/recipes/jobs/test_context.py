@@ -3,13 +3,13 @@
 import asyncio
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing
 from unittest import mock
 
 import pytest
 
-from quorate import LockLost, SingletonRun, Unavailable
+from quorate import LockLost, SingletonRun, Unavailable, UsageError
 from quorate.recipes.jobs import context
 from quorate.recipes.jobs.context import StopReason, StopSignal
 from support.simulator import World, simulate
@@ -102,3 +102,15 @@ def test_a_thread_whose_publication_is_cancelled_waits_for_the_loss_of_the_lock(
     contender.check.side_effect = [*[None] * 10, LockLost("scripted")]
     with pytest.raises(LockLost):
         run.publish(b"url")
+
+
+@pytest.mark.parametrize(
+    "use", [SingletonRun.should_stop.fget, SingletonRun.check, SingletonRun.fenced]
+)
+def test_a_run_rejects_a_process_that_has_not_created_it(
+    use: Callable[[SingletonRun], object],
+) -> None:
+    with mock.patch.object(context, "this_process", return_value=mock.Mock(is_current=False)):
+        run = SingletonRun(StopSignal(mock.Mock(held=True)))
+    with pytest.raises(UsageError):
+        use(run)

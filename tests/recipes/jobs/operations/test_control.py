@@ -8,13 +8,24 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate import AsyncClient, Item, JobKind, JobStatus, OutcomeUnknown, RunOutcome, UsageError
+from quorate import (
+    AsyncClient,
+    Item,
+    JobKind,
+    JobStatus,
+    OutcomeUnknown,
+    RunOutcome,
+    RunRecord,
+    UsageError,
+)
+from quorate.client.async_client import core_of
 from quorate.recipes.jobs import scheduler
 from quorate.recipes.jobs.fleet.roster import Version
 from quorate.recipes.jobs.operations import control
 from quorate.recipes.jobs.operations.observation import JobLocks, observe
 from quorate.recipes.jobs.storage import repository
 from quorate.recipes.jobs.storage.state import Attempt, Definition, DueRun, JobState, as_datetime
+from quorate.store.api.items import Change
 from support.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
 from support.recipes.jobs.workers import Workers
 from support.simulator import World, simulate
@@ -251,3 +262,37 @@ async def test_a_pause_and_a_broken_lock_stop_a_triggered_run_until_it_is_resume
     await jobs.resume("report")
     await eventually(lambda: len(office.started) == 2)
     assert office.started[1] == (office.times[0], 2)
+
+
+@pytest.mark.parametrize(
+    ("readable", "is_visible"),
+    [
+        (b"quorate/locks/report", True),
+        (b"quorate/locks/report/", False),
+        (b"quorate/locks/report%2F", False),
+    ],
+)
+def test_the_locks_of_a_sharded_job_count_only_if_the_user_may_read_them_all(
+    readable: bytes, is_visible: bool
+) -> None:
+    """A lock that the user may not read would otherwise look free, and its work as not running."""
+    state = msgspec.structs.replace(STATE, definition=Definition.sharded(2))
+    assert (control._Locks({readable: Change(1, ())}).of(state) is not None) == is_visible
+
+
+@pytest.mark.parametrize("latest", [RunOutcome.FAILED, RunOutcome.SKIPPED])
+@simulate(seeds=1)
+async def test_the_error_of_a_job_from_an_earlier_release_is_taken_from_its_record(
+    world: World, latest: RunOutcome
+) -> None:
+    def fail(state: JobState) -> None:
+        time = as_datetime(10)
+        record = RunRecord(id="1", scheduled=time, ended=time, outcome=latest, reason="why")
+        state.failures = 1
+        state.new_records.append(record)
+
+    operator = Workers(world).operator
+    await operator.put(STATE_KEY, msgspec.json.encode(STATE))
+    await repository.JobRepository(core_of(operator), "report").update(fail)
+    (status,) = await operator.jobs.list()
+    assert status.error == ("why" if latest is RunOutcome.FAILED else "")

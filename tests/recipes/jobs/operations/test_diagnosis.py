@@ -5,14 +5,24 @@ import contextlib
 import re
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from campaigns.postgres.seeded import database, fail_over
-from quorate import AsyncClient, HealthProblem, HealthReason, JobStatus
+from quorate import AsyncClient, HealthProblem, HealthReason, JobStatus, ShardStatus
 from quorate.admin.doctor.jobs import examine_jobs
-from quorate.recipes.jobs.operations.diagnosis import Facts, State, Work, diagnose
+from quorate.recipes.jobs.operations.diagnosis import (
+    Facts,
+    HeldLock,
+    State,
+    Work,
+    diagnose,
+    waiting_work,
+)
 from quorate.recipes.jobs.status import STABLE_S
+from quorate.recipes.jobs.storage.state import WORKER_LOST
+from quorate.recipes.locks.queue_entries import Holder
 from support.client.helpers import logged_problems
 from support.recipes.jobs.workers import Workers
 from support.simulator import World, simulate
@@ -213,6 +223,7 @@ def test_a_sharded_job_names_the_shards_that_have_its_worst_state() -> None:
         (Work(), State.WORKERS_UNKNOWN),
         (Work(ended_s=STABLE_S + 1), State.WORKERS_UNKNOWN),
         (Work(ended_s=1), State.IDLE),
+        (Work(has_returned=True), State.IDLE),
         (Work(running_s=1), State.RUNNING),
         (Work(is_due=True), State.NOT_RUNNING),
     ],
@@ -221,3 +232,54 @@ def test_a_user_who_cannot_see_the_workers_needs_a_lock_or_a_recent_run(
     work: Work, state: State
 ) -> None:
     assert diagnose(Facts("report", "", (work,), workers=None)).state is state
+
+
+LOCK = HeldLock("report", Holder("a", 1, 0))
+
+
+@pytest.mark.parametrize(
+    ("work", "facts", "state"),
+    [
+        (Work(), {}, State.IDLE),
+        (Work(), {"workers": 0}, State.NO_WORKER),
+        (Work(), {"is_unused": True}, State.NO_WORKER),
+        (Work(lock=LOCK, running_s=9, is_overdue=True), {}, State.OVERDUE),
+        (Work(is_overdue=True), {}, State.IDLE),
+        (Work(error="OSError", is_retrying=True), {}, State.RETRYING),
+    ],
+)
+def test_the_state_of_a_job_whose_workers_are_visible(
+    work: Work, facts: dict[str, Any], state: State
+) -> None:
+    assert diagnose(Facts("report", "", (work,), workers=1)._replace(**facts)).state is state
+
+
+def test_a_shard_has_its_own_state_and_a_working_job_has_no_cause() -> None:
+    running, returned = Work(0, running_s=1), Work(1, has_returned=True)
+    facts = Facts("indexer", "", (running, returned), workers=1)
+    assert diagnose(facts, returned) == (State.IDLE, "", "")
+    assert diagnose(facts) == (State.RUNNING, "", "")
+    assert returned.has_succeeded
+
+
+def test_the_cause_has_the_time_limit_or_the_loss_of_a_worker() -> None:
+    def cause_of(work: Work) -> str:
+        return diagnose(Facts("report", "", (work,), workers=1, time_limit_s=90)).cause
+
+    assert "90 s" in cause_of(Work(lock=LOCK, is_overdue=True))
+    assert "LockLost" not in cause_of(Work(error=f"LockLost: {WORKER_LOST}"))
+
+
+def test_a_restart_of_the_database_is_blamed_only_if_workers_are_still_registered() -> None:
+    causes = [
+        diagnose(Facts("report", "", workers=workers, is_unused=is_unused)).cause
+        for workers, is_unused in [(0, False), (0, True), (1, True)]
+    ]
+    assert causes[0] == causes[1] != causes[2]
+
+
+def test_only_the_work_that_waits_is_remembered_for_a_second_look() -> None:
+    """Otherwise a shard that always runs would confirm the brief wait of another."""
+    shards = ShardStatus(shard=0, state=State.RUNNING), ShardStatus(shard=1, state=State.LOCKED_OUT)
+    assert waiting_work(mock.Mock(state=State.LOCKED_OUT, shards=shards)) == {1}
+    assert waiting_work(mock.Mock(state=State.RUNNING, shards=())) == set()

@@ -18,7 +18,7 @@ from support.simulator import World, simulate
 class Monitored:
     """A running monitor, with a store, a worker and a heartbeat file that the test controls."""
 
-    def __init__(self) -> None:
+    def __init__(self, *others: mock.Mock) -> None:
         self.store = mock.Mock(health=HealthRegistry(), timeout=5, renewed_at=math.inf)
         self.store.get = mock.AsyncMock()
         self.store.target.failover.return_value = None
@@ -26,7 +26,7 @@ class Monitored:
         self.file = mock.Mock()
         os.environ[DIRECTORY_VARIABLE] = "health"  # of the simulated host
         with mock.patch.object(monitor, "HeartbeatFile", return_value=self.file):
-            self.monitor = monitor.JobMonitor(self.store, [self.worker])
+            self.monitor = monitor.JobMonitor(self.store, [self.worker, *others])
         self.monitor.start()
 
     async def reasons_after(self, seconds: float) -> list[HealthReason]:
@@ -101,3 +101,31 @@ async def test_the_heartbeat_file_remains_only_after_a_failure(
     assert await it.reasons_after(2 * STALL_S) == []
     last = mock.call.write(mock.ANY, has_stopped=True) if has_failed else mock.call.remove()
     assert it.file.mock_calls[-1] == last
+
+
+@simulate(seeds=1)
+async def test_a_main_thread_that_starves_the_greenlets_is_reported(world: World) -> None:
+    with mock.patch.object(monitor.greenlets, "StarvationProbe") as probe:
+        it = Monitored()
+    for missed_s, reasons in (STALL_S - 1, []), (STALL_S, [HealthReason.STALLED]), (0, []):
+        probe().poll.return_value = missed_s / monitor.INTERVAL_S
+        assert await it.reasons_after(1.1) == reasons
+
+
+@simulate(seeds=1)
+async def test_locks_are_read_one_at_a_time_and_only_while_a_worker_wants_that(
+    world: World,
+) -> None:
+    """Each read takes 2.2 s, and so does the pause after it. The next check is a second later."""
+    looks = []
+
+    async def look(worker: mock.Mock) -> None:
+        looks.append((workers.index(worker), world.now))
+        workers[1].health.wants_look = False
+        workers[2].stopping.set()
+        await asyncio.sleep(2.2)
+
+    workers = [mock.Mock(is_quiet=False, stopping=asyncio.Event()) for _ in range(4)]
+    with mock.patch.object(monitor.JobMonitor, "_look", side_effect=look):
+        await Monitored(*workers).reasons_after(10)
+    assert looks == [(n, pytest.approx(at, abs=0.1)) for n, at in [(0, 0), (3, 4.4), (0, 9)]]

@@ -1,12 +1,14 @@
-"""What an operator is told about a job that fails, on simulated hosts."""
+"""What an operator is told about a job that fails, or does not run."""
 
 import asyncio
+from datetime import UTC, datetime
+from typing import Any
 
 import pytest
 
-from quorate import JobRun, RunOutcome
+from quorate import JobKind, JobRun, JobStatus, RunOutcome, ShardStatus
 from quorate.cli.service.jobs import _job_row, _remarks
-from quorate.recipes.jobs.operations.summary import summarize
+from quorate.recipes.jobs.operations.summary import Summary, summarize
 from support.recipes.jobs.office import PERIOD_S, Office
 from support.simulator import World, simulate
 from support.waiting import eventually
@@ -60,3 +62,83 @@ async def test_the_last_failure_outlasts_the_records_of_skipped_runs(world: Worl
     assert status.last_run.outcome is RunOutcome.SKIPPED
     assert [label.text for label in summarize(status).labels] == ["paused", "failed"]
     assert status.error == "ValueError: no such customer"
+
+
+RUNNING = {"running_since": datetime.fromtimestamp(0, UTC)}
+FAILED_TWICE = {"failures": 2, "error": "OSError"}
+SHARDS = (
+    ShardStatus(shard=0, state="running", failures=2, **RUNNING),
+    ShardStatus(shard=1, state="failed", failures=1),
+)
+
+
+def summary_of(state: str, **fields: Any) -> Summary:
+    """Summarize a singleton that has a worker."""
+    absent = dict.fromkeys(("holder", "running_since", "next_time", "last_run"))
+    usual = {"kind": JobKind.SINGLETON, "paused": False, "workers": 1, "failures": 0}
+    job = JobStatus(name="job", schedule="", tz="UTC", state=state, **absent | usual | fields)
+    return summarize(job)
+
+
+@pytest.mark.parametrize(
+    ("state", "fields", "labels", "is_failing"),
+    [
+        ("idle", {}, ["idle"], False),
+        ("running", RUNNING | FAILED_TWICE, ["running"], False),
+        ("running", RUNNING | FAILED_TWICE | {"shards": SHARDS}, ["running", "failed 2×"], True),
+        ("failed", RUNNING | FAILED_TWICE, ["running", "failed 2×"], True),
+        ("no worker", {"failures": 1}, ["no worker", "failed"], True),
+        (
+            "blocked",
+            RUNNING | {"kind": JobKind.SCHEDULE, "failures": 1},
+            ["running", "blocked", "failed"],
+            True,
+        ),
+    ],
+)
+def test_only_a_singleton_that_runs_again_has_recovered_despite_its_count_of_failures(
+    state: str, fields: dict[str, Any], labels: list[str], is_failing: bool
+) -> None:
+    summary = summary_of(state, **fields)
+    assert ([label.text for label in summary.labels], summary.is_failing) == (labels, is_failing)
+
+
+@pytest.mark.parametrize(
+    ("state", "fields", "count"),
+    [
+        ("running", RUNNING | FAILED_TWICE, 0),
+        ("failed", FAILED_TWICE | {"cause": "failed with OSError"}, 1),
+        ("paused", FAILED_TWICE | {"cause": "paused"}, 2),
+        ("paused", {"failures": 1, "cause": "paused"}, 1),
+    ],
+)
+def test_the_error_of_a_failing_job_is_added_to_another_cause(
+    state: str, fields: dict[str, Any], count: int
+) -> None:
+    assert len(summary_of(state, **fields).remarks) == count
+
+
+def test_the_progress_is_that_of_a_retry_or_of_shards_that_the_user_may_see() -> None:
+    retry = summary_of("retrying", retrying=True, attempt=2, attempts=3, **RUNNING)
+    assert (summary_of("idle").progress, retry.progress) == ("", "attempt 2 of 3")
+    groups = summary_of("failed", shards=SHARDS).shard_groups
+    assert [(it.shards, it.label.text) for it in groups] == [("0", "running"), ("1", "failed")]
+    assert summary_of("workers unknown", shards=SHARDS).shard_groups == []
+
+
+@pytest.mark.parametrize(
+    ("state", "fields", "can_trigger"),
+    [
+        ("running", RUNNING | {"kind": JobKind.SCHEDULE}, True),
+        ("idle", {}, True),
+        ("failed", {}, True),
+        ("failed", RUNNING, False),
+        ("locked out", {}, False),
+        ("not running", {}, True),
+        ("not running", {"workers": None}, False),
+    ],
+)
+def test_a_trigger_is_offered_only_if_it_could_start_something(
+    state: str, fields: dict[str, Any], can_trigger: bool
+) -> None:
+    assert summary_of(state, **fields).can_trigger == can_trigger

@@ -86,3 +86,13 @@ def test_a_false_exception_is_logged_once_with_its_traceback() -> None:
         failure.log("first")
         failure.log("second")
     assert [call.args[0].exc_info[1] for call in handle.mock_calls] == [error]
+
+
+@pytest.mark.parametrize("error", [None, asyncio.CancelledError(), OSError("row 17")])
+def test_a_time_limit_has_what_the_function_raised_as_its_cause(
+    error: BaseException | None,
+) -> None:
+    """Only an error is in the text, because a cancellation is how the limit is enforced."""
+    failure = Failure.of_time_limit("too slow", error and Failure(error))
+    assert failure.error.__cause__ is error
+    assert (type(error).__name__ in failure.text) == isinstance(error, OSError)

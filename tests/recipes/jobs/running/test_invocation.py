@@ -13,9 +13,9 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
-from quorate.recipes.jobs.hooks import Wrapper
+from quorate.recipes.jobs.hooks import CallWrappers, Wrapper
 from quorate.recipes.jobs.running import invocation
-from quorate.recipes.jobs.running.invocation import JobInvocation
+from quorate.recipes.jobs.running.invocation import AFTER_GRACE_S, JobInvocation
 from support.simulator import World, simulate
 
 NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
@@ -250,3 +250,131 @@ def test_only_a_coroutine_inherits_context_variables() -> None:
 
     asyncio.run(body())
     assert seen == ["none", "shop", "shop", "hook", "hook", "hook"]
+
+
+@contextlib.asynccontextmanager
+async def slow_exit(exits: list[str], error: Exception | None = None) -> AsyncIterator[None]:
+    """A framework's wrapper, which takes 5 s to close its connections."""
+    try:
+        yield
+    finally:
+        await asyncio.sleep(5)
+        exits.append("closed")
+        if error:
+            raise error
+
+
+@pytest.mark.parametrize("has_returned", [False, True])
+@simulate(seeds=1)
+async def test_the_wrappers_of_a_function_that_has_ended_are_not_cancelled(
+    world: World, has_returned: bool
+) -> None:
+    """The function returns at once, or ends with the first of the two cancellations."""
+
+    async def work() -> None:
+        await asyncio.sleep(0 if has_returned else 60)
+
+    exits: list[str] = []
+    call = JobInvocation(work, (), CallWrappers([], [lambda: slow_exit(exits)]))
+    await asyncio.sleep(1)
+    assert (call.cancel(), call.end_grace()) == (not has_returned, not has_returned)
+    await call.ended
+    assert (exits, call.failure is None) == (["closed"], has_returned)
+
+
+@pytest.mark.parametrize("error", [None, KeyError])
+@simulate(seeds=1)
+async def test_the_error_of_a_wrapper_is_the_failure_or_is_logged_after_one(
+    world: World, error: type | None
+) -> None:
+    wrappers = CallWrappers([], [lambda: slow_exit([], OSError())])
+    with mock.patch.object(invocation.Failure, "log", autospec=True) as log:
+        call = JobInvocation(mock.AsyncMock(side_effect=error, return_value=None), (), wrappers)
+        await call.ended
+    assert type(call.failure.error) is (error or OSError)
+    assert [type(each.args[0].error) for each in log.mock_calls] == ([OSError] if error else [])
+
+
+@simulate(seeds=1)
+async def test_a_decorated_coroutine_is_not_awaited_after_a_wrapper_has_failed(
+    world: World,
+) -> None:
+    wrapper = mock.MagicMock(**{"return_value.__exit__.side_effect": OSError})
+    pending = asyncio.get_running_loop().create_future()
+    call = JobInvocation(lambda: pending, (), CallWrappers([wrapper], []))
+    await asyncio.sleep(1)
+    assert (call.ended.done(), type(call.failure.error)) == (True, OSError)
+
+
+@simulate(seeds=1)
+async def test_a_decorated_coroutine_exits_once_and_only_at_its_end(world: World) -> None:
+    exits = []
+    await JobInvocation(lambda: asyncio.sleep(5), on_exit=lambda _: exits.append(world.now)).ended
+    assert exits == [pytest.approx(5, abs=0.1)]
+
+
+@pytest.mark.parametrize("was_cancelled", [False, True])
+@simulate(seeds=1)
+async def test_the_end_of_the_grace_period_cancels_only_a_cleanup_that_has_begun_before(
+    world: World, was_cancelled: bool
+) -> None:
+    async def work() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.sleep(5)
+
+    call = JobInvocation(work)
+    await asyncio.sleep(1)
+    if was_cancelled:
+        call.cancel()
+    assert call.end_grace()
+    await call.ended
+    assert world.now == pytest.approx(1 + (AFTER_GRACE_S if was_cancelled else 5), abs=0.1)
+
+
+@simulate(seeds=1)
+async def test_a_late_report_is_made_once_and_only_with_the_outcome(world: World) -> None:
+    call, early, late = JobInvocation(lambda: asyncio.sleep(5)), mock.Mock(), mock.Mock()
+    call.report_late(early)
+    assert not early.called
+    await call.ended
+    call.report_late(late)
+    assert (early.call_count, late.call_count) == (1, 1)
+
+
+def test_a_thread_that_cannot_be_started_is_a_failure() -> None:
+    error = RuntimeError("can't start new thread")
+    with mock.patch.object(invocation, "THREADS", submit=mock.Mock(side_effect=error)):
+        assert error_of(bool) is error
+
+
+def test_an_interrupt_cancels_the_call_without_waiting_for_its_wrappers() -> None:
+    async def start() -> None:
+        function = mock.AsyncMock(side_effect=KeyboardInterrupt)
+        calls.append(JobInvocation(function, (), CallWrappers([], [wrapper])))
+        await calls[0].ended
+
+    calls: list[JobInvocation] = []
+    wrapper = mock.MagicMock()
+    with asyncio.Runner() as runner:
+        with pytest.raises(KeyboardInterrupt):
+            runner.run(start())
+        assert (calls[0].is_cancelled, wrapper().__aexit__.called) == (True, False)
+
+
+@pytest.mark.parametrize("is_in_loop", [False, True])
+def test_the_collection_of_a_pending_coroutine_is_no_failure(is_in_loop: bool) -> None:
+    """The garbage collector closes a coroutine in whichever thread or task happens to run."""
+
+    async def start() -> JobInvocation:
+        call = JobInvocation(asyncio.Event().wait)
+        await asyncio.sleep(0)
+        if is_in_loop:
+            call._task.get_coro().close()
+        return call
+
+    with asyncio.Runner() as runner:
+        call = runner.run(start())
+        call._task.get_coro().close()
+        assert call.failure is None
