@@ -5,8 +5,9 @@ import contextlib
 import contextvars
 import subprocess
 import sys
+import threading
 from collections.abc import Awaitable, Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -18,6 +19,7 @@ import quorate
 from quorate import AsyncClient, AsyncLock, Key, LockLost, OutcomeUnknown, UsageError
 from quorate.client import deletions
 from quorate.client.async_client import core_of
+from quorate.recipes.keys import lock_fence
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lock_fence import active_fences
 from quorate.recipes.locks.queue_inspection import evict_holders
@@ -635,3 +637,81 @@ def test_a_pool_forgets_an_ended_block_but_the_work_of_the_block_does_not(tmp_pa
     command = [sys.executable, "-X", option, "-c", POOLS, tmp_path / "store"]
     output = subprocess.check_output(command, text=True, timeout=HANG_S)
     assert output.split() == ["written"] * 4 + ["lost"] * 2
+
+
+def fenced_names() -> list[str]:
+    return [fence.name for fence in active_fences()]
+
+
+def in_thread(context: contextvars.Context, function: Callable[[], Any]) -> Any:
+    """Call a function in a thread that starts with this context, as if it had inherited it."""
+    future = Future[Any]()
+
+    def run() -> None:
+        try:
+            future.set_result(function())
+        except Exception as error:
+            future.set_exception(error)
+
+    thread = threading.Thread(target=run, context=context)
+    thread.start()
+    thread.join()
+    return future.result()
+
+
+@pytest.mark.parametrize("inherits", [False, True])
+def test_an_ended_block_is_dropped_only_where_it_may_have_been_inherited(monkeypatch, inherits):
+    """Each copy of the context has the block "live", and the blocks "a" and "b", which have ended.
+
+    A new thread drops both of those. A task keeps them, unless it enters a block of the same lock.
+    """
+
+    def enter_again() -> list[str]:
+        with singleton_run("a").fenced(), singleton_run("live").fenced():
+            return fenced_names()
+
+    monkeypatch.setattr(lock_fence, "THREADS_INHERIT_BLOCKS", inherits)
+    with singleton_run("live").fenced():
+        with singleton_run("a").fenced(), singleton_run("b").fenced():
+            context = contextvars.copy_context()
+        every = ["live", "a", "b"]
+        assert in_thread(context.copy(), fenced_names) == (["live"] if inherits else every)
+        assert context.run(fenced_names) == every
+        assert context.run(enter_again) == [*(["live", "b"] if inherits else every), "a", "live"]
+
+
+@pytest.mark.slow
+def test_a_blocking_call_is_not_fenced_by_a_block_that_its_thread_has_inherited(
+    client: quorate.Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The call runs as a task of the client's thread, which would keep the ended block."""
+    monkeypatch.setattr(lock_fence, "THREADS_INHERIT_BLOCKS", True)
+    run = singleton_run()
+    with run.fenced():
+        context = contextvars.copy_context()
+    stop_run(run, lose_lock=True)
+    assert in_thread(context.copy(), lambda: client.put("key", ""))
+    monkeypatch.setattr(lock_fence, "THREADS_INHERIT_BLOCKS", False)  # the copy is then deliberate
+    with pytest.raises(LockLost):
+        in_thread(context, lambda: client.put("key", ""))
+
+
+def test_blocks_that_are_entered_by_hand_may_end_in_any_order_but_only_in_their_context() -> None:
+    first, second = contextlib.ExitStack(), contextlib.ExitStack()
+    with second:
+        with first:
+            first.enter_context(singleton_run("first").fenced())
+            second.enter_context(singleton_run("second").fenced())
+        assert fenced_names() == ["second"]
+    contextvars.copy_context().run(first.enter_context, singleton_run("elsewhere").fenced())
+    with pytest.raises(UsageError, match="'elsewhere'"):
+        first.close()
+
+
+@on_site
+async def test_an_atomic_function_that_only_reads_needs_no_lock(site: Site) -> None:
+    @site.client.atomic
+    async def total(t: Any) -> int:
+        return await t.get("a", 1) + await t.get("b", 2)
+
+    assert await fenced(await broken_lock(site), total) == 3

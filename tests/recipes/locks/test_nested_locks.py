@@ -11,7 +11,7 @@ import pytest
 
 from quorate import AsyncClient, Client, LockLost, PermissionDenied, UsageError
 from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.locks.lock_ownership import record_job_as_holder
+from quorate.recipes.locks.lock_ownership import record_end_of_job, record_job_as_holder
 from quorate.recipes.locks.lock_queue import Contender
 from support.recipes.objects import Site, on_site
 from support.recipes.simulated_stores import ETCD_API, simulated_store
@@ -207,6 +207,49 @@ async def test_the_function_of_a_job_holds_its_lock_and_is_told_how_to_name_the_
     await of_worker.acquire()
     with pytest.raises(UsageError, match="name="):
         await asyncio.create_task(function())
+
+
+@on_site
+async def test_a_task_of_a_job_may_wait_for_the_lock_of_the_job_only_after_its_end(site: Site):
+    """A job that awaits such a task would never release its lock."""
+    helper = site.client.lock("catalog")(asyncio.sleep)
+    of_worker = Contender(site.client.lock("catalog")._spec)
+    await of_worker.acquire()
+    record_job_as_holder(of_worker)
+    with pytest.raises(UsageError, match="name="):
+        await asyncio.wait_for(asyncio.create_task(helper(0)), 1)
+    record_end_of_job(of_worker)
+    left_behind = asyncio.create_task(helper(0))
+    await asyncio.sleep(1)
+    await of_worker.release()
+    await left_behind
+
+
+@on_site
+async def test_a_lock_of_the_same_name_in_another_namespace_admits_nobody(site: Site):
+    """The lease of the outer lock is in the same store, so the inner reader could renew it."""
+    shop = site.new_client(namespace="shop")
+    assert await asyncio.create_task(shop.lock("catalog").acquire(), context=Context())
+    async with site.client.lock("catalog", shared=True):
+        assert not await shop.lock("catalog", shared=True).acquire(blocking=False)
+
+
+@on_site
+async def test_a_reader_queues_if_the_key_of_the_outer_one_takes_no_more_users(site: Site):
+    """This happens if the outer reader is another process, which has deleted its file."""
+    site.patch(Contender, "users_with", lambda *_: None)
+    lock = site.client.lock("catalog", shared=True)
+    async with lock as outer, lock as inner:
+        assert inner.token > outer.token
+
+
+@on_site
+async def test_a_holder_of_one_permit_may_wait_for_the_permit_of_another_holder(site: Site):
+    semaphore = site.client.semaphore("catalog", 2)
+    other = asyncio.create_task(semaphore(asyncio.sleep)(1))
+    await asyncio.sleep(0.5)
+    async with semaphore, semaphore:
+        await other
 
 
 @pytest.mark.parametrize("winner", ["the refused task", "another task"])

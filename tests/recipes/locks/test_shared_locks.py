@@ -7,11 +7,17 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
 import quorate
 from quorate import AsyncClient, AsyncLock, InvalidType, UsageError
+from quorate.client.async_client import core_of
 from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.locks.queue_entries import Holder
+from quorate.recipes.locks.queue_inspection import has_waiters
+from quorate.recipes.locks.queue_waiter import Waiter
+from quorate.store.api.messages import RaiseTokens
 from quorate.store.api.results import RangeResult
 from quorate.store.state import keyspace
 from support.recipes.objects import Site, on_site
@@ -120,6 +126,65 @@ async def test_breaking_a_shared_lock_evicts_its_readers_and_no_waiter(site: Sit
     assert await site.client.break_lock("catalog")
     await asyncio.gather(*tasks[:2], return_exceptions=True)
     assert await holders(site, tasks) == [2]
+
+
+@on_site
+async def test_only_a_contender_that_must_wait_counts_as_a_waiter(site: Site) -> None:
+    spec = lock_with(site, READER)._spec
+    await queue_up(site, READER, READER)
+    assert not await has_waiters(spec)
+    await queue_up(site, 1)
+    assert await has_waiters(spec)
+    assert [entry.holder.shared for entry in await site.client.locks()] == [True, True, False]
+
+
+@on_site
+async def test_only_the_sole_holder_is_listed_with_a_token_of_the_former_id(site: Site) -> None:
+    """The store gets a new id without losing a write, as after a failover of PostgreSQL.
+
+    A waiter will get a token of the new id, and so may any holder of a semaphore."""
+    client, core = site.client, core_of(site.client)
+    await queue_up(site, 1, 1)
+    async with client.semaphore("seats", 2):
+        before, former_id = await client.locks(), (await client.range()).store_id
+        await core.write(RaiseTokens(raised := before[0].token + 10**12))
+        await asyncio.sleep(1)
+        site.patch(core.target, "complete_ids", {former_id})
+        holder, waiter, seat = await client.locks()
+    assert holder == before[0]
+    assert min(waiter.token, seat.token) > raised
+
+
+@on_site
+async def test_a_reader_whose_key_is_revoked_before_its_first_read_queues_again(site: Site) -> None:
+    """No writer would wait for this reader, although it finds only another reader ahead."""
+
+    async def revoke_and_read(read: Any) -> RangeResult:
+        _, own = await site.client.range(prefix="quorate/locks/")
+        await core_of(site.client).revoke(own.lease, 5, forced=True)
+        return await read()
+
+    await queue_up(site, READER)
+    site.intercept_once(ClientCore, "read_queue", revoke_and_read)
+    async with lock_with(site, READER) as lock:
+        assert lock.token in [entry.token for entry in await site.client.locks()]
+
+
+@on_site
+async def test_a_waiter_counts_only_the_keys_ahead_among_those_that_it_watches(site: Site) -> None:
+    """On etcd and PBFT, keys are not sorted like their queue. Here, a, c and d hold the three
+    permits, and b is behind the waiter. A changed value frees no permit, but a deletion does."""
+    client, value = site.client, msgspec.json.encode(Holder("app", 1, 0.0, permits=3))
+    for key in "abcd":
+        await client.put(key, value)
+    waiter = Waiter(lock_with(site, 3)._spec, mock.Mock(remaining_s=60), mock.Mock())
+    waiting = asyncio.create_task(waiter._wait_for_vacancy({b"a": 3, b"c": 3, b"d": 3}))
+    await asyncio.sleep(1)
+    await client.put("a", value)
+    await asyncio.sleep(1)
+    assert not waiting.done()
+    await client.delete("a")
+    await asyncio.wait_for(waiting, 1)
 
 
 @on_site
