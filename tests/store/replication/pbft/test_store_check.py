@@ -1,7 +1,9 @@
 """The rules by which a PBFT replica joins a store. The test plays the replica's peers."""
 
 import asyncio
+import itertools
 import os
+import re
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -218,6 +220,28 @@ def test_a_label_from_an_old_queue_does_not_lower_a_report(tmp_path: Path) -> No
     assert not votes_at(learner_with_reports(tmp_path, 300, 0, 0), 1280, report=0)
 
 
+@pytest.mark.parametrize(
+    "life",
+    [
+        (BLANK, FOUNDER, MEMBER, replace(MEMBER, prepared=5)),
+        (BLANK, LEARNER, MEMBER),
+        (COPY, FORK, replace(MEMBER, prepared=5), RENAMED),
+    ],
+)
+def test_the_labels_of_one_process_are_ordered_by_time(life: tuple[StoreLabel, ...]) -> None:
+    for (first, one), (second, other) in itertools.product(enumerate(life), repeat=2):
+        assert one.precedes(other) == (first < second), (one, other)
+
+
+def test_a_label_from_an_old_queue_does_not_replace_that_of_the_handshake(tmp_path: Path) -> None:
+    """n2 has queued its label as a founder, and has since become one of three members."""
+    replica = replica_at(tmp_path, BLANK)
+    for peer, label in zip(PEERS, (FOUNDER, MEMBER, MEMBER), strict=True):
+        shake_hands(replica, peer, MEMBER)
+        replica.replicator.on_message(peer, label)
+    assert replica.replicator.store_check.own == LEARNER
+
+
 @pytest.mark.parametrize("label", [LEARNER, OTHER])
 def test_only_members_of_the_same_store_have_reports(tmp_path: Path, label: StoreLabel) -> None:
     replica = learner_with_reports(tmp_path, 0, 0)
@@ -279,6 +303,27 @@ def test_a_fork_accepts_no_signature_of_its_original(tmp_path: Path) -> None:
     check = replica_at(tmp_path, FORK, FORK, RENAMED, MEMBER).replicator.store_check
     assert [check.scope("n2"), check.scope("n3")] == [FORK.scope, MOVED.scope]
     assert MEMBER.scope not in (check.scope("n4"), check.scope(ROOT))
+
+
+def test_a_fork_accepts_no_signature_of_another_store(tmp_path: Path) -> None:
+    replica = replica_at(tmp_path, FORK, replace(OTHER, scope="store 5"))
+    assert replica.replicator.store_check.scope("n2") != "store 5"
+
+
+@pytest.mark.parametrize(
+    ("peers", "named"),
+    [
+        ((FORK, FORK, replace(FORK, prepared=5)), ["n1", *PEERS]),
+        ((FORK, FORK, FORK), []),
+        ((FORK, FORK, replace(RENAMED, prepared=5)), []),  # n4 has already changed the id
+        ((FORK, replace(FORK, prepared=5)), []),  # the missing n4 is the first problem
+    ],
+)
+def test_a_fork_names_the_ends_of_the_logs_if_only_their_difference_can_be_the_problem(
+    tmp_path: Path, peers: Any, named: list[str]
+) -> None:
+    problem = replica_at(tmp_path, FORK, *peers).replicator.store_check.problem()
+    assert re.findall(r"(n\d) at batch", problem) == named
 
 
 @pytest.mark.parametrize("peers", [(BLANK, BLANK), (BLANK, BLANK, OTHER)])

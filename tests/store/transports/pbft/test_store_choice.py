@@ -33,6 +33,12 @@ def test_a_link_ends_instead_of_following_a_quorum_to_another_store() -> None:
     assert (choice.store_id, on_change.call_count) == (7, 1)
 
 
+def test_the_last_replica_of_the_chosen_store_is_no_change() -> None:
+    choice = StoreChoice(mock.Mock(linked=set()), GROUP, on_change := mock.Mock())
+    assert all(connect(choice, peer, 7) for peer in ("n1", "n2", "n3", "n4"))
+    on_change.assert_not_called()
+
+
 def test_the_problem_says_what_the_replicas_have_reported() -> None:
     choice = StoreChoice(mock.Mock(linked=set()), GROUP, mock.Mock())
     assert choice.problem() == ""
