@@ -2,13 +2,17 @@
 
 import asyncio
 import contextvars
+import math
+from unittest import mock
 
 import pytest
 
-from quorate import UsageError
+from quorate import Client, UsageError
+from quorate.client.blocking import lock as lock_module
 from quorate.client.blocking.kept_locks import acquire_unless_deadlocked
 from quorate.recipes.locks.lock_queue import Contender
 from support.recipes.objects import on_site
+from support.waiting import HANG_S
 
 
 async def acquired(lock):
@@ -71,3 +75,25 @@ async def test_the_limit_counts_only_while_somebody_waits_for_the_kept_lock(site
         for holder in holders:
             await holder.release()
         await (await waiter).release()
+
+
+@pytest.mark.slow
+def test_only_the_default_wait_of_a_transaction_that_keeps_a_lock_is_limited(folder, monkeypatch):
+    """A mock stands for Django's transaction. An explicit wait applies as it was given."""
+    scope = mock.Mock(**{"take_back.return_value": False, "defer.return_value": False})
+    limited = mock.Mock(wraps=acquire_unless_deadlocked)
+    monkeypatch.setattr(lock_module, "_django_scope", lambda: scope)
+    monkeypatch.setattr(lock_module, "acquire_unless_deadlocked", limited)
+    with Client(folder, timeout=HANG_S) as client:
+        kept = [Contender(client.lock("kept")._spec)]
+        for scope.kept.return_value, wait, timeout, is_limited in (
+            (kept, None, None, True),
+            ([], None, None, False),
+            (kept, math.inf, None, False),
+            (kept, None, HANG_S, False),
+        ):
+            limited.reset_mock()
+            lock = client.lock("next", wait=wait)
+            assert lock.acquire(timeout=timeout)
+            lock.release()
+            assert limited.called == is_limited, (wait, timeout)
