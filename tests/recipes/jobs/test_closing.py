@@ -399,3 +399,13 @@ def test_a_cleanup_can_use_an_object_on_postgresql_after_sys_exit(postgres: Data
     job = "client.singleton('work')(waits); asyncio.run(main())"
     with Program(postgres.url(), EXITING, job) as program:
         assert program.finish(7) == ["saved"]
+
+
+@simulate(seeds=1)
+async def test_a_client_without_jobs_keeps_no_closed_object(world: World) -> None:
+    async with (client := new_client(world)).lifespan():
+        await asyncio.sleep(1)
+        async with client.replicated("hall", Hall) as hall:
+            pass
+        with pytest.raises(Unavailable):
+            await hall.call(Hall.note_report)

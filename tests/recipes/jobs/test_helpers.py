@@ -1,6 +1,7 @@
 """What the tasks, threads and processes that a job starts can do with its lock and its run."""
 
 import asyncio
+import functools
 import threading
 from pathlib import Path
 
@@ -164,3 +165,22 @@ STARVED = """
 def test_health_says_so_while_the_main_thread_keeps_greenlets_from_running(tmp_path: Path) -> None:
     with Program(tmp_path, STARVED) as program:
         assert program.finish() == ["[False]"]
+
+
+@pytest.mark.parametrize("is_sharded", [False, True])
+@simulate(seeds=1)
+async def test_a_function_cannot_wait_for_the_lock_of_its_own_job(
+    world: World, is_sharded: bool
+) -> None:
+    start_service(world, ["n1"])
+    client, errors = AsyncClient(), []
+    define = functools.partial(client.sharded, shards=1) if is_sharded else client.singleton
+
+    @define("report", on_failure=lambda _, error: errors.append(error))
+    async def report(run: SingletonRun) -> None:
+        async with client.lock("report"):
+            pass
+
+    async with client.lifespan():
+        await asyncio.sleep(3)
+    assert isinstance(errors[0], UsageError)

@@ -183,3 +183,26 @@ async def test_a_stop_waits_for_the_end_of_the_registration_for_one_timeout(worl
         assert world.now == pytest.approx(1 + 5, abs=0.1)
         await asyncio.sleep(1)
         assert not [task for task in asyncio.all_tasks() if "JobSupervisor" in repr(task)]
+
+
+@pytest.mark.parametrize("is_stopping", [False, True])
+@simulate(seeds=1)
+async def test_a_cancellation_begins_the_grace_period_or_ends_one_that_has_begun(
+    world: World, is_stopping: bool
+) -> None:
+    """The run needs 5 s, and the cancellation comes after about two of them."""
+    start_service(world, ["n1"])
+    client, finished = AsyncClient(), []
+
+    @client.every(86_400, run_at_start=True)
+    async def report() -> None:
+        await asyncio.sleep(5)
+        finished.append(True)
+
+    running = asyncio.create_task(client._scheduler.run(grace_s=60))
+    await asyncio.sleep(2)
+    stopping = [asyncio.create_task(client._scheduler.stop(60))] if is_stopping else []
+    await asyncio.sleep(0.1)
+    running.cancel()
+    await asyncio.wait({running, *stopping})
+    assert (running.cancelled(), bool(finished)) == (True, not is_stopping)

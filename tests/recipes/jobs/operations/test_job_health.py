@@ -367,7 +367,8 @@ def test_a_scheduled_job_has_recovered_only_with_a_run_that_is_done_after_its_tr
             has_recovered(last_ended=2, failures=1)
             health.report_failure(Failure(OSError()))
         elif trouble == "pause":
-            has_recovered(last_ended=1, is_paused=True)
+            for is_paused in True, False:  # so that a recovery is already awaited
+                has_recovered(last_ended=1, is_paused=is_paused)
             assert not has_recovered(last_ended=2, is_paused=True)
         else:
             has_recovered(last_ended=2)

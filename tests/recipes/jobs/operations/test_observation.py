@@ -52,7 +52,7 @@ def status_of(
     first: Item | None = None,
     *,
     shards: ShardQueues | None = None,
-    other_layout: Item | None = None,
+    other_layout: mock.AsyncMock | None = None,
     workers: tuple[str, ...] | None = ("w1",),
     failover: Failover | None = None,
     sees_locks: bool = True,
@@ -62,10 +62,7 @@ def status_of(
     state = JobState("job", definition, 1, cursor, 0, **fields)
     target = mock.Mock(complete_ids=(), restart_ids=(), failover=lambda: failover)
     locks = JobLocks(first, STORE_ID, shards) if sees_locks else None
-
-    async def read_other_layout(*_: object) -> Item | None:
-        return other_layout
-
+    read_other_layout = other_layout or mock.AsyncMock(return_value=None)
     with mock.patch.multiple(
         observation, time=mock.Mock(time=lambda: NOW), key_of_other_layout=read_other_layout
     ):
@@ -204,7 +201,8 @@ def test_the_key_of_a_shard_that_was_not_renewed_after_a_failover_is_ignored() -
 def test_a_shard_waits_for_an_exclusive_holder_or_else_for_another_layout(
     first: Item | None, blocker: str
 ) -> None:
-    (shard,) = sharded(None, first=first, other_layout=key("job/shards-4/0")).shards
+    other_layout = mock.AsyncMock(return_value=key("job/shards-4/0"))
+    (shard,) = sharded(None, first=first, other_layout=other_layout).shards
     assert (shard.state, shard.holder) == (State.LOCKED_OUT, None)
     assert repr(blocker) in shard.cause
 
@@ -213,3 +211,9 @@ def test_a_sharded_job_has_no_next_time_even_if_a_former_definition_has_left_a_r
     status = status_of(Definition.sharded(2), sees_locks=False, retry_at=NOW + 1)
     assert status.next_time is None
     assert [shard.state for shard in status.shards] == 2 * [State.WORKERS_UNKNOWN]
+
+
+def test_other_layouts_are_not_read_while_each_shard_has_a_key() -> None:
+    other_layout = mock.AsyncMock(return_value=None)
+    sharded(ShardNote("w1"), other_layout=other_layout)
+    assert not other_layout.called

@@ -311,3 +311,24 @@ async def test_a_cancelled_report_waits_for_the_callback_only_in_the_grace_perio
     assert (task.cancelled(), world.now) == (True, pytest.approx(1 + 5 * waits, abs=0.1))
     await asyncio.sleep(6)
     assert alerts.steps[-1] == "ended"
+
+
+@simulate(seeds=1)
+async def test_nothing_waits_for_a_callback_that_ignores_its_last_cancellation(
+    world: World,
+) -> None:
+    job = Job(on_failure=Work(cleanup_s=HOUR_S).run)
+    job.reporter.end_grace()
+    await (await job.fail())
+    await asyncio.sleep(1)
+    assert len(other_tasks()) == 1  # the callback itself
+
+
+@simulate(seeds=1)
+async def test_a_thread_that_never_sees_a_request_to_stop_is_not_interrupted(world: World) -> None:
+    """It has done all its work, which must not be repeated."""
+    job = Job(lambda: time.sleep(5))
+    task = await job.start()
+    job.hold.cancel(StopReason.TIME_LIMIT)
+    await task
+    assert job.hold.interruption is None

@@ -328,9 +328,10 @@ async def test_the_end_of_the_grace_period_cancels_only_a_cleanup_that_has_begun
     await asyncio.sleep(1)
     if was_cancelled:
         call.cancel()
+    await asyncio.sleep(1)
     assert call.end_grace()
     await call.ended
-    assert world.now == pytest.approx(1 + (AFTER_GRACE_S if was_cancelled else 5), abs=0.1)
+    assert world.now == pytest.approx(1 + AFTER_GRACE_S if was_cancelled else 2 + 5, abs=0.1)
 
 
 @simulate(seeds=1)
@@ -378,3 +379,38 @@ def test_the_collection_of_a_pending_coroutine_is_no_failure(is_in_loop: bool) -
         call = runner.run(start())
         call._task.get_coro().close()
         assert call.failure is None
+
+
+@simulate(seeds=1)
+async def test_a_function_that_was_cancelled_with_all_tasks_is_not_cancelled_again(
+    world: World,
+) -> None:
+    saved = []
+
+    async def work() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.sleep(5)
+            saved.append(True)
+
+    async def call_and_stop() -> None:
+        call = JobInvocation(work)
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.Event().wait()
+        await asyncio.sleep(1)
+        assert call.cancel()
+        await call.ended
+
+    caller = asyncio.create_task(call_and_stop())
+    await asyncio.sleep(1)
+    for task in asyncio.all_tasks() - {asyncio.current_task()}:
+        task.cancel()
+    await caller
+    assert saved
+
+
+def test_a_decorated_coroutine_is_called_once_within_hooks_that_are_entered_once() -> None:
+    function, hook = mock.Mock(side_effect=lambda: asyncio.sleep(0)), mock.MagicMock()
+    assert error_of(function, hook) is None
+    assert (function.call_count, hook.call_count, hook().__exit__.call_count) == (1, 1, 1)

@@ -186,14 +186,15 @@ async def test_a_worker_that_is_stopped_while_it_takes_a_run_gives_the_attempt_b
     job = Job()
     commit = job.store.commit
 
-    async def slow_commit(*arguments: Any) -> Any:
+    async def slow_commit(*arguments: Any, **options: Any) -> Any:
         await asyncio.sleep(2)
-        return await commit(*arguments)
+        return await commit(*arguments, **options)
 
     job.store.commit = slow_commit
     await job.started()
     await job.worker.stop(grace_s=60)
     assert (job.events, job.state.runs[0].attempts) == ([], 0)
+    assert not job.store.health.snapshot().problems
 
 
 @pytest.mark.usefixtures("_scripted_lock")
@@ -637,3 +638,87 @@ async def test_a_worker_checks_its_health_until_it_stops(world: World) -> None:
     worker.stopping.set()
     worker.check_health()
     assert not health.mock_calls
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_holder", "has_failed_over", "may_be_waiting"),
+    [
+        (JobKind.SINGLETON, False, True, True),
+        (JobKind.SINGLETON, True, True, False),
+        (JobKind.SINGLETON, False, False, False),
+        (JobKind.SCHEDULE, False, True, False),
+    ],
+)
+@simulate(seeds=1)
+async def test_outside_the_queue_only_a_standby_after_a_failover_may_be_waiting(
+    world: World, kind: JobKind, is_holder: bool, has_failed_over: bool, may_be_waiting: bool
+) -> None:
+    spec = mock.Mock(definition=Definition(kind), **{"lock.core.namespace": ""})
+    spec.name = "job"
+    spec.lock.core.target.failover.return_value = mock.Mock() if has_failed_over else None
+    worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
+    worker.health = health = mock.Mock()
+    async with worker.holding(mock.AsyncMock(held=is_holder)):
+        worker.check_health()
+    health.check.assert_called_once_with(mock.ANY, may_be_waiting=may_be_waiting)
+
+
+@pytest.mark.usefixtures("_scripted_lock")
+@simulate(seeds=1)
+async def test_a_worker_without_a_lock_does_not_use_the_grace_period(world: World) -> None:
+    """It is queued, and an outage keeps it from leaving the queue."""
+
+    async def acquire() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.Event().wait()
+
+    job = Job()
+    job.lock.acquire = acquire
+    await job.started()
+    await job.worker.stop(grace_s=60)
+    assert world.now == pytest.approx(1 + job.store.timeout, abs=0.1)
+
+
+@pytest.mark.usefixtures("_scripted_lock")
+@simulate(seeds=1)
+async def test_the_records_are_flushed_after_the_reports_of_calls_that_were_left_behind(
+    world: World,
+) -> None:
+    job = await Job().started()
+    job.worker.reporter.records = records = mock.AsyncMock()
+    report = job.worker.caller.late_reports.spawn(asyncio.sleep(1))
+    seen: list[bool] = []
+    records.flush.side_effect = lambda: seen.append(report.done())
+    await job.worker.stop(grace_s=0)
+    assert seen == [True]
+
+
+@simulate(seeds=1)
+async def test_closing_abandons_a_record_that_cannot_be_written(world: World) -> None:
+    job = Job()
+    job.store.get = mock.AsyncMock(side_effect=Unavailable("no leader"))
+    job.worker.reporter.records.add(mock.Mock())
+    job.worker.close()
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == 1
+
+
+@pytest.mark.parametrize("is_left_behind", [False, True])
+@simulate(seeds=1)
+async def test_the_lock_of_a_running_function_is_released_only_if_that_was_left_behind(
+    world: World, is_left_behind: bool
+) -> None:
+    job = Job()
+    async with job.worker.holding(job.lock) as hold:
+        hold.call = mock.Mock(ended=asyncio.Future())
+        hold.is_left_behind = is_left_behind
+    assert job.lock.release.called == is_left_behind
+
+
+@simulate(seeds=1)
+async def test_a_worker_pauses_between_its_looks_at_another_layout(world: World) -> None:
+    with mock.patch.object(worker_module, "key_of_other_layout", side_effect=[mock.Mock(), None]):
+        await Job().worker.wait_for_other_layouts()
+    assert world.now > 0

@@ -23,10 +23,15 @@ from quorate import (
 )
 from quorate.cli.service.jobs import _job_row
 from quorate.client.async_client import core_of
+from quorate.recipes.jobs.context import StopReason
 from quorate.recipes.jobs.operations.summary import summarize
+from quorate.recipes.jobs.running import failure
+from quorate.recipes.jobs.shards import sharded_job
 from quorate.recipes.jobs.shards.sharded_job import ShardedJob
+from quorate.recipes.jobs.storage.state import Definition
 from quorate.recipes.locks.fencing.tokens import layout_in
 from quorate.store.api import messages
+from quorate.store.api.items import Change
 from support.recipes.jobs.shards import JOB, Fleet
 from support.simulator import World, simulate
 from support.waiting import HANG_S, eventually, wait_until
@@ -379,3 +384,60 @@ def test_a_role_needs_the_job_and_the_names_below_it(tmp_path: Path) -> None:
             ["workers unknown"],
             "",
         )
+
+
+@simulate(seeds=1)
+async def test_a_failure_of_a_shard_is_logged_and_a_return_is_recorded(world: World) -> None:
+    error = OSError("no index")
+    fleet = Fleet(world)
+    fleet.work = mock.AsyncMock(side_effect=[error, None])
+    with mock.patch.object(failure.Failure, "log", autospec=True) as log:
+        fleet.start("a", shards=1)
+        await asyncio.sleep(SETTLED_S)
+    assert [call.args[0].error for call in log.mock_calls] == [error]
+    outcomes = [record.outcome for record in await fleet.operator.jobs.runs(JOB)]
+    assert outcomes == [RunOutcome.DONE, RunOutcome.FAILED]
+
+
+def scripted_job() -> Any:
+    """A sharded job whose worker is a mock, and which neither follows nor joins a queue."""
+    worker = mock.Mock(stopping=asyncio.Event())
+    worker.spec.configure_mock(name=JOB, definition=Definition.sharded(1), **{"lock.ttl_s": 10})
+    with mock.patch.object(sharded_job, "Admission", return_value=mock.AsyncMock()):
+        job: Any = ShardedJob(worker, mock.Mock())
+    job._follow_queues = job._admission.maintain = asyncio.Event().wait
+    return job
+
+
+@pytest.mark.parametrize("cancels_all", [False, True])
+@simulate(seeds=1)
+async def test_a_cancelled_job_stops_each_shard_and_cancels_it_only_once(
+    world: World, cancels_all: bool
+) -> None:
+    """After `sys.exit`, `asyncio.run` has cancelled the shard too, which then has its grace."""
+
+    async def cleans_up() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.sleep(1)
+
+    job, shard = scripted_job(), mock.Mock()
+    task = asyncio.create_task(cleans_up())
+    job._shards[0] = shard, task
+    running = asyncio.create_task(job.run_once())
+    await asyncio.sleep(1)
+    for each in [task, running] if cancels_all else [running]:
+        each.cancel()
+    await asyncio.sleep(2)
+    assert (running.cancelled(), task.cancelling()) == (True, 1)
+    shard.stop.assert_called_once_with(StopReason.SHUTDOWN)
+
+
+@simulate(seeds=1)
+async def test_a_change_of_a_queue_causes_a_check_of_health(world: World) -> None:
+    """A script may take the lock of a shard while the state of the job stays the same."""
+    job = scripted_job()
+    with pytest.raises(StopAsyncIteration):
+        await job._keep_reading(mock.Mock(next=mock.AsyncMock(side_effect=[Change(1, ())])))
+    job._worker.on_queued.assert_called_once()
