@@ -5,13 +5,15 @@ import threading
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from quorate import ForeignToken, fence_file, fence_headers
+from quorate import ForeignToken, UsageError, fence_file, fence_headers
 from quorate.errors import InvalidType
 from quorate.sql.fence import create_fence, fence
 from quorate.store.api.errors import Fenced
+from quorate.testing import singleton_run
 from support.client.helpers import Held
 
 
@@ -120,3 +122,14 @@ def test_each_fence_asks_for_the_lock_instead_of_its_token_or_name(
         fence_headers(wrong)
     with pytest.raises(InvalidType, match="pass the lock itself"), fence_file(tmp_path, wrong):
         pass
+
+
+def test_a_forked_child_passes_no_fence_with_the_run_of_its_parent(
+    database: sqlite3.Connection,
+) -> None:
+    run = singleton_run()
+    with (
+        mock.patch.object(run._signal, "reject_forked_child", side_effect=UsageError("forked")),
+        pytest.raises(UsageError, match="forked"),
+    ):
+        fence(database, run)

@@ -4,6 +4,7 @@ import contextlib
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from unittest import mock
 
 import psycopg
 import pytest
@@ -223,6 +224,31 @@ def test_a_former_writer_without_a_successor_passes_and_leaves_no_rows(shop):
     shop.increment(writer(5, held=False)).commit()
     assert shop.database.sql("SELECT count(*) FROM quorate_fence") == rows
     assert shop.database.sql("SELECT n FROM counter") == [(2,)]
+
+
+@servers("postgres")
+def test_the_search_for_an_unseen_reader_leaves_no_savepoint(shop):
+    with pytest.raises(psycopg.errors.InvalidSavepointSpecification):
+        query(shop.increment(writer(5, held=False)), "RELEASE SAVEPOINT quorate_readers")
+
+
+@pytest.mark.parametrize(("level", "held"), [("REPEATABLE READ", True), ("READ COMMITTED", False)])
+@servers("postgres")
+def test_only_a_former_writer_with_one_snapshot_searches_for_an_unseen_reader(shop, level, held):
+    """The search inserts 1,000 rows."""
+    with mock.patch("quorate.sql.fence._require_no_unseen_reader") as search:
+        fence(shop.connect(level), writer(5, held=held))
+    assert not search.called
+
+
+@servers("mariadb")
+def test_a_deadlock_during_the_check_of_the_snapshot_fails_the_fence(shop):
+    """The server has rolled the transaction back, so the fence's rows are no longer locked."""
+    deadlock = "SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213"
+    request = rewrite_statements(shop.connect(), lambda it: deadlock if "STATEMENT" in it else it)
+    query(request, "BEGIN")
+    with pytest.raises(Exception, match="1213"):
+        fence(request, writer(7))
 
 
 @servers("mariadb")

@@ -731,3 +731,74 @@ def test_a_thread_that_outlives_the_relay_ends_its_own_problems(site: Site) -> N
         asyncio.run(main())
     assert reported == [HealthReason.STALLED]
     assert not site.problems()
+
+
+@pytest.mark.parametrize(
+    ("error", "is_logged"),
+    [(None, False), (OSError(), True), (Fenced(""), False), (asyncio.CancelledError(), False)],
+    ids=repr,
+)
+def test_a_thread_that_outlives_the_relay_logs_only_an_unexpected_error(
+    site: Site, error: BaseException | None, is_logged: bool
+) -> None:
+    """Nobody awaits the thread any more. A relay that has lost its lock expects to be fenced."""
+    threads = queue.SimpleQueue[threading.Thread]()
+    is_cancelled = threading.Event()
+
+    async def end_late(relay: Relay) -> None:
+        threads.put(threading.current_thread())
+        is_cancelled.wait(HANG_S)
+        if error is not None:
+            raise error
+
+    async def main() -> None:
+        serving = site.start(is_async=False)
+        thread = await asyncio.to_thread(threads.get, timeout=HANG_S)
+        serving.cancel()
+        await asyncio.wait([serving])
+        is_cancelled.set()
+        await asyncio.to_thread(thread.join, HANG_S)
+        assert serving.cancelled()
+
+    with (
+        mock.patch.object(Relay, "_work", end_late),
+        mock.patch.object(relay_module.log, "handle") as logged,
+    ):
+        asyncio.run(main())
+    assert [call.args[0].exc_info[1] for call in logged.mock_calls] == [error] * is_logged
+
+
+def test_a_blocking_relay_that_has_stopped_raises_nothing(site: Site) -> None:
+    async def main() -> None:
+        await site.start(is_async=False)
+
+    with mock.patch.object(Relay, "_work") as work:
+        asyncio.run(main())
+    work.assert_awaited_once()
+
+
+@in_virtual_time
+async def test_a_failure_that_a_fenced_relay_cannot_record_is_logged(site: Site) -> None:
+    id = site.send(-0.5)
+    with mock.patch.object(relay_module.log, "handle") as logged:
+        relay = site.start()
+        await asyncio.sleep(0.45)
+        with mock.patch.object(relay_module, "fence", side_effect=Fenced("stale")):
+            await asyncio.wait([relay], timeout=10)
+    assert isinstance(relay.exception(), Fenced)
+    [record] = [call.args[0] for call in logged.mock_calls]
+    assert (id in record.args, type(record.exc_info[1])) == (True, OSError)
+
+
+@pytest.mark.parametrize("is_missing", [False, True])
+@in_virtual_time
+async def test_only_a_missing_table_of_the_fence_is_answered_with_create_outbox(
+    site: Site, is_missing: bool
+) -> None:
+    text = "no such table: quorate_fence" if is_missing else "not in a transaction"
+    with (
+        mock.patch.object(relay_module, "fence", side_effect=UsageError(text)),
+        pytest.raises(UsageError, match=text) as caught,
+    ):
+        await site.start()
+    assert ("create_outbox" in str(caught.value)) is is_missing

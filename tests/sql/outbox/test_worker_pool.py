@@ -14,6 +14,7 @@ import pytest
 from quorate._util import greenlets, threads
 from quorate._util.clock import utc_now
 from quorate.recipes.jobs.hooks import CallWrappers, Hooks
+from quorate.recipes.jobs.running.failure import Failure
 from quorate.sql import OutboxMessage
 from quorate.sql.connection import run_blocking
 from quorate.sql.outbox import worker_pool
@@ -234,6 +235,96 @@ async def test_a_task_whose_wrapper_hangs_after_a_failure_is_replaced() -> None:
         await asyncio.sleep(0.001)
         assert results(pool) == {"failed": ["1"]}
         await pool.close(1)
+
+
+@pytest.mark.parametrize("error", [None, OSError()], ids=repr)
+@pytest.mark.parametrize("then", ["take", "close", "end after close", "end after abandonment"])
+@in_virtual_time
+async def test_the_pool_logs_only_a_failure_that_the_relay_will_not_record(
+    then: str, error: Exception | None
+) -> None:
+    tasks = await with_overdue_call()
+    with mock.patch.object(Failure, "log", autospec=True) as log:
+        if then == "end after abandonment":
+            tasks.run.should_stop = True
+            tasks.pool.take_results()
+        if then == "end after close":
+            with mock.patch.object(tasks.pool, "_join"):  # as with a thread, the call goes on
+                await tasks.pool.close(0)
+        await tasks.end("1", error)
+        if then == "take":
+            tasks.pool.take_results()
+        if then != "end after close":
+            await tasks.pool.close(1)
+    expected = [error] if error and then != "take" else []
+    assert [call.args[0].error for call in log.mock_calls] == expected
+
+
+@pytest.mark.parametrize("is_suppressed", [False, True])
+@in_virtual_time
+async def test_close_ends_a_cleanup_that_outlasts_its_timeout_and_logs_nothing(
+    is_suppressed: bool,
+) -> None:
+    """The first cancellation starts the cleanup. The handler may suppress the second."""
+
+    async def handle(message: OutboxMessage) -> None:
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.Event().wait()
+        with contextlib.suppress(*[asyncio.CancelledError] * is_suppressed):
+            await asyncio.Event().wait()
+        await asyncio.sleep(0.1)
+
+    run: Any = SimpleNamespace(name="mail", should_stop=False)
+    pool, before = TaskWorkerPool(handle, 1, run, Hooks(), HANG_S), asyncio.all_tasks()
+    pool.submit(messages("1"))
+    await asyncio.sleep(0.001)
+    [call] = pool._calls
+    with mock.patch.object(Failure, "log") as log:
+        await pool.close(1)
+        await asyncio.sleep(1)
+    assert (call.ended.done(), pool._calls, asyncio.all_tasks()) == (True, {}, before)
+    assert [task.cancelled() for task in pool._tasks] == [True]
+    assert not log.called
+
+
+@in_virtual_time
+async def test_close_ends_a_worker_whose_wrapper_hangs() -> None:
+    @contextlib.asynccontextmanager
+    async def wrapper() -> AsyncIterator[None]:
+        await asyncio.Event().wait()
+        yield
+
+    tasks = Tasks(concurrency=1)
+    with mock.patch.object(worker_pool, "call_wrappers", CallWrappers([], [wrapper])):
+        await tasks.submit("1")
+    await tasks.pool.close(1)
+    await asyncio.sleep(0.001)
+    assert [task.cancelled() for task in tasks.pool._tasks] == [True]
+
+
+@in_virtual_time
+async def test_a_task_stays_in_its_wrappers_and_enters_them_again_after_a_failure() -> None:
+    events: list[str] = []
+
+    @contextlib.asynccontextmanager
+    async def wrapper() -> AsyncIterator[None]:
+        events.append("(")
+        yield
+        events.append(")")
+
+    async def handle(message: OutboxMessage) -> None:
+        events.append(message.id)
+        if message.id == "2":
+            raise OSError
+
+    run: Any = SimpleNamespace(name="mail", should_stop=False)
+    pool = TaskWorkerPool(handle, 1, run, Hooks(), HANG_S)
+    with mock.patch.object(worker_pool, "call_wrappers", CallWrappers([], [wrapper])):
+        pool.submit(messages("1", "2", "3"))
+        await asyncio.sleep(0.001)
+    assert results(pool) == {"delivered": ["1", "3"], "failed": ["2"]}
+    await pool.close(1)
+    assert "".join(events) == "(12)(3)"
 
 
 class Thread:

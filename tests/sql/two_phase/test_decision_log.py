@@ -15,9 +15,10 @@ from quorate.sql.two_phase.decision_log import (
     DecisionLog,
     log_prefix,
 )
-from quorate.sql.two_phase.ids import TransactionId
+from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 from quorate.store.api.errors import WrongStore
 from quorate.store.api.items import Item, Items
+from quorate.store.api.store_ids import EPOCH_MS, new_id
 from support.waiting import HANG_S
 
 
@@ -97,6 +98,27 @@ def test_another_store_can_confirm_a_commit_but_never_an_abort(
     decisions, client = on_a_mock()
     client.range.return_value = stored(record, store_id)
     assert decisions.read(TransactionId(1, "a", 2)) is decision
+
+
+@pytest.mark.parametrize(
+    ("time_ms", "lineage", "log", "is_earlier"),
+    [
+        (4, 1, DEFAULT_LOG, True),
+        (5, 1, DEFAULT_LOG, False),
+        (6, 1, DEFAULT_LOG, False),
+        (4, 2, DEFAULT_LOG, False),
+        (4, 1, "another log", False),
+    ],
+)
+def test_only_an_older_id_of_the_same_store_and_log_began_before_a_copy(
+    time_ms: int, lineage: int, log: str, is_earlier: bool
+) -> None:
+    """The store has lineage 1, and got its id at 5 ms. An operator is advised to adopt its past."""
+    decisions, client = on_a_mock()
+    client.range.return_value = stored(None, new_id(EPOCH_MS + 5, 1))
+    id = TransactionId(new_id(EPOCH_MS + time_ms, lineage), "0" * 16 + log_tag(log), 1)
+    decisions.read(id)
+    assert decisions.began_before_copy(id) is is_earlier
 
 
 def test_settling_closes_the_counter_and_reports_whichever_write_came_first() -> None:

@@ -5,12 +5,13 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from unittest import mock
 
+import psycopg
 import pymysql
 import pytest
 from sqlalchemy import text
 
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt
-from quorate.sql.two_phase.dialects import MariaDb, Timeouts
+from quorate.sql.two_phase.dialects import MariaDb, Timeouts, dialect_of
 from quorate.sql.two_phase.global_transaction import commit_of
 from quorate.sql.two_phase.ids import key_id
 from sql.two_phase.test_frameworks import async_engines
@@ -149,6 +150,18 @@ def test_a_failure_to_begin_is_not_taken_for_one_of_the_insertion(
     assert type(enlist(coordinator, connection, "order 8")[1]) is DatabaseUnsuitable
     connection.commit()  # the application's own transaction is untouched
     assert accounts.moved() == (0, 1)
+
+
+@pytest.mark.external
+@only_mariadb
+@pytest.mark.parametrize("key_insertion", ["", "INSERT INTO quorate_keys VALUES ('key', 0)"])
+def test_a_branch_whose_setup_postgresql_rejects_has_not_begun(
+    accounts: Accounts, key_insertion: str
+) -> None:
+    """The lock timeout exceeds 32 bits of milliseconds, so the guard against COMMIT is missing."""
+    dialect = dialect_of(accounts.connect(accounts.postgres))
+    with pytest.raises(psycopg.errors.InvalidParameterValue):
+        dialect.begin("branch", Timeouts(lock_s=1 << 32, idle_s=1), key_insertion)
 
 
 @pytest.mark.parametrize(

@@ -489,3 +489,21 @@ def test_a_foreign_branch_is_a_problem_until_it_ends_or_recovery_is_closed(is_cl
         database.branches.clear()
         recovery.sweep(database)
     assert not health.snapshot().problems
+
+
+@pytest.mark.parametrize("began_before_copy", [False, True])
+def test_only_a_transaction_from_the_stores_own_past_is_blamed_on_a_crash(
+    began_before_copy: bool,
+) -> None:
+    """An operator would otherwise look for another store in vain, or adopt what that one owns."""
+    health = HealthRegistry()
+    database: Any = FakeDatabase()
+    decisions = mock.Mock(**{"began_before_copy.return_value": began_before_copy})
+    recovery = Recovery(decisions, database, DELAY_S, health)
+    with mock.patch.object(recovery, "settle", return_value=Decision.FOREIGN):
+        recovery.sweep(database)
+        with pytest.raises(DatabaseUnsuitable) as caught:
+            recovery.resolve(ID, adopt=False)
+    [problem] = health.snapshot().problems
+    for text in problem.cause, str(caught.value):
+        assert (recovery_module._BEFORE_CRASH in text) is began_before_copy

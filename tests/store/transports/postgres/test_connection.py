@@ -11,10 +11,10 @@ from unittest import mock
 import psycopg
 import pytest
 
-from quorate import IncompatibleVersion, Unauthenticated, Unavailable
+from quorate import IncompatibleVersion, PermissionDenied, Unauthenticated, Unavailable
 from quorate.store.transports.postgres import connection
 from quorate.store.transports.postgres.abandoned_sessions import ServerSession
-from quorate.store.transports.postgres.connection import SILENCE_S, VERSION_MIN
+from quorate.store.transports.postgres.connection import SILENCE_S, VERSION_MIN, StatementFailed
 from quorate.store.transports.postgres.flush_pace import EXTRA_SILENCE_S
 from quorate.store.transports.postgres.table import ReadOnlyServer
 from quorate.store.transports.postgres.url import PostgresUrl
@@ -68,6 +68,29 @@ def test_a_lost_socket_that_a_child_has_inherited_does_not_keep_the_loop_busy(
             assert not ready.poll(0)
 
     asyncio.run(main())
+
+
+@pytest.mark.external
+@pytest.mark.parametrize(
+    ("sqlstate", "text", "is_denial"),
+    [
+        ("42501", "permission denied for function pg_is_in_recovery", True),
+        ("42501", "permission denied for schema public", False),
+        ("0A000", "pg_is_in_recovery is not supported", False),
+        (None, "the connection was lost", False),
+    ],
+)
+def test_only_a_revoked_function_turns_the_failed_check_of_a_server_into_a_denial(
+    url: PostgresUrl, sqlstate: str | None, text: str, is_denial: bool
+) -> None:
+    error: Any = StatementFailed(text) if sqlstate else Unavailable(text)
+    if sqlstate:
+        error.sqlstate = sqlstate
+    with (
+        mock.patch.object(connection.PostgresConnection, "check_server", side_effect=error),
+        pytest.raises(PermissionDenied if is_denial else Unavailable, match=text),
+    ):
+        asyncio.run(connection.connect(url))
 
 
 class Scripted:

@@ -20,8 +20,10 @@ from quorate import (
 )
 from quorate.client.async_client import core_of
 from quorate.store.state.state_machine import StateMachine
+from quorate.store.transports.postgres import epochs
 from support.recipes.objects import copy_of
 from support.simulator import World, simulate
+from support.store.transports.postgres.model import head_with
 
 
 @pytest.mark.parametrize("is_clean", [True, False])
@@ -346,3 +348,27 @@ async def test_a_client_learns_the_new_id_although_its_connection_has_lasted(wor
         await busy.put("x")
         assert await idle.get("x")
         await idle.put("y", store_id=store_id)
+
+
+@pytest.mark.parametrize(
+    ("is_intact", "elapsed_ms", "expected"),
+    [(False, 20_000, (True, 0)), (True, 19_999, (False, 0.001)), (True, 20_000, None)],
+)
+def test_a_failover_is_pending_until_the_epoch_changes_and_ends_with_the_grace_period(
+    is_intact: bool, elapsed_ms: int, expected: tuple[bool, float] | None
+) -> None:
+    head = head_with(is_intact=is_intact, grace_ms=20_000, grace_until_ms=20_000)
+    failover = epochs.failover(head, StateMachine(), elapsed_ms)
+    assert (failover and (failover.is_pending, failover.grace_left_s)) == expected
+
+
+@pytest.mark.parametrize(("ttl_ms", "extended_to_ms"), [(5_000, 6_000), (45_000, 21_000)])
+def test_the_extension_of_a_lease_by_an_epoch_change_is_no_renewal(
+    ttl_ms: int, extended_to_ms: int
+) -> None:
+    """The change at 1 s has extended a lock's lease by its TTL, but by at most 20 s of grace."""
+    head = head_with(is_intact=True, now_ms=1_000, grace_ms=20_000, grace_until_ms=21_000)
+    leases = {id: mock.Mock(ttl_ms=ttl_ms, expires_ms=extended_to_ms + id) for id in (0, 1)}
+    failover = epochs.failover(head, mock.Mock(leases=leases), 0)
+    assert failover is not None
+    assert [failover.is_renewed(id) for id in (0, 1, 2)] == [False, True, False]

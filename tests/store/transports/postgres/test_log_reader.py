@@ -159,3 +159,20 @@ async def test_a_loss_is_noticed_in_the_response_to_an_epoch_change(world: World
     table.tables = table.tables.backup()
     await reader.catch_up(other, await reader.exchange(table))
     assert reader.losses == 1
+
+
+@simulate(seeds=1)
+async def test_a_failover_is_known_with_a_head_and_a_copy_and_ends_without_a_request(
+    world: World,
+) -> None:
+    """A contender sends no request during the grace period, so its head grows old."""
+    table = await store_with()
+    table.tables = table.tables.backup()
+    reader = await caught_up(table)
+    assert reader.failover().grace_left_s == pytest.approx(reader.head.grace_ms / 1000, abs=0.1)
+    assert LogReader("db", reader.copy).failover() is None
+    loading = LogReader("db")
+    await loading.exchange(table)
+    assert loading.failover() is None
+    await asyncio.sleep(reader.head.grace_ms / 1000 + 1)
+    assert reader.failover() is None
