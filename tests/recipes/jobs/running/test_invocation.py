@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import contextvars
+import inspect
 import sys
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
@@ -304,6 +305,45 @@ async def test_a_decorated_coroutine_is_not_awaited_after_a_wrapper_has_failed(
     call = JobInvocation(lambda: pending, (), CallWrappers([wrapper], []))
     await asyncio.sleep(1)
     assert (call.ended.done(), type(call.failure.error)) == (True, OSError)
+
+
+@pytest.mark.parametrize("cause", ["thread's wrapper", "task's wrapper", "cancellation"])
+@simulate(seeds=1)
+async def test_the_hooks_of_a_decorated_coroutine_end_even_if_it_never_starts(
+    world: World, cause: str
+) -> None:
+    """The hooks were entered in a thread, and stay open until the coroutine has been awaited.
+
+    Something fails in between. The hooks must see that error, in the context in which they began.
+    """
+
+    @contextlib.contextmanager
+    def hook() -> Iterator[None]:
+        token = TENANT.set("acme")
+        try:
+            yield
+        except BaseException as error:
+            TENANT.reset(token)  # raises in any other context
+            seen.append(error)
+            raise
+
+    seen: list[BaseException] = []
+    failing = mock.MagicMock()
+    failing().__exit__.side_effect = failing().__aenter__.side_effect = OSError
+    wrappers = CallWrappers(
+        [failing] * (cause == "thread's wrapper"), [failing] * (cause == "task's wrapper")
+    )
+    work = asyncio.sleep(5)
+    call = JobInvocation(lambda: work, [hook], wrappers)
+    if cause == "cancellation":  # after the thread has ended, and before the task's first step
+        start_task = call._start_task
+        call._start_task = lambda *arguments: (start_task(*arguments), call.cancel())
+    await call.ended
+    assert type(call.failure.error) is (
+        asyncio.CancelledError if cause == "cancellation" else OSError
+    )
+    assert seen == [call.failure.error]
+    assert inspect.getcoroutinestate(work) == inspect.CORO_CLOSED
 
 
 @simulate(seeds=1)

@@ -183,6 +183,7 @@ class JobInvocation:
 
         call_blocking(call_in_wrappers, self._fail)
         if remainder is None or self.failure is not None:
+            self._discard(remainder)
             self._note_outcome()
             return None
         return remainder
@@ -196,11 +197,20 @@ class JobInvocation:
                 context.run(variable.set, value)
         self._start_task(remainder, context)
 
+    def _discard(self, remainder: _Remainder | None) -> None:
+        """After a failure, close an awaitable that has not started, and exit its hooks."""
+        if remainder is None or self.failure is None:
+            return
+        (hooks, work), error = remainder, self.failure.error
+        if inspect.iscoroutine(work):
+            work.close()
+        call_blocking(lambda: hooks.__exit__(type(error), error, error.__traceback__), self._fail)
+
     # A coroutine.
 
     def _start_task(self, remainder: _Remainder | None, context: contextvars.Context) -> None:
         self._task = self._loop.create_task(self._await(remainder), context=context)
-        self._task.add_done_callback(self._leave_task)
+        self._task.add_done_callback(lambda task: self._leave_task(task, remainder))
 
     async def _await(self, remainder: _Remainder | None) -> None:
         # A task throws the `GeneratorExit` of a future into its outermost coroutine, and only
@@ -226,12 +236,13 @@ class JobInvocation:
                 self._on_exit(False)
             self._has_outcome = True
 
-    def _leave_task(self, task: asyncio.Task[None]) -> None:
+    def _leave_task(self, task: asyncio.Task[None], remainder: _Remainder | None) -> None:
         error = None if task.cancelled() else task.exception()
         if isinstance(error, Exception):  # of a wrapper
             self._fail(error)
         elif not self._has_outcome:
             self._fail(asyncio.CancelledError())
+        task.get_context().run(self._discard, remainder)
         self._end()
 
 
