@@ -201,7 +201,12 @@ PARTS = {
             "_util/with_statement.py",
             "client/housekeeping.py",
         ),
-        ("client/blocking", "client/test_housekeeping.py", "_util/test_with_statement.py"),
+        (
+            "client/blocking",
+            "client/test_housekeeping.py",
+            "_util/test_with_statement.py",
+            "recipes/keys/test_lock_fence.py",
+        ),
     ),
     # How a client confirms its reads, and chooses the followers for that.
     "reads": Part(
