@@ -139,6 +139,8 @@ first, other = Account.objects.create(), Account.objects.create()
 Account.objects.update(cents=500)
 assert is_retry(first, SimpleLazyObject(lambda: Account.objects.get(pk=first.pk)))
 assert not is_retry(first, other)
+assert is_retry(Account(parent=first), Account(parent_id=first.pk))
+assert is_retry(Account(parent=None), Account())
 
 def copied(cents):  # a row also has no primary key after its `delete`
     row = Account.objects.get(pk=first.pk)
@@ -147,6 +149,7 @@ def copied(cents):  # a row also has no primary key after its `delete`
 
 for make in (
     copied,
+    lambda cents: Account(pk=17, cents=cents),
     lambda cents: Account(cents=cents, parent=first),
     lambda cents: Account(parent=Account(cents=cents)),
     lambda cents: Account.objects.filter(cents=cents),

@@ -8,7 +8,9 @@ import inspect
 import io
 import json
 import logging
+import numbers
 import os
+import re
 import secrets
 import socket
 import sqlite3
@@ -388,6 +390,79 @@ def test_data_that_cannot_be_read_is_never_taken_for_a_retry(tmp_path):
         assert not is_retry(wrapper, wrapper)
 
 
+@dataclasses.dataclass
+class Card:
+    number: str
+
+
+class MaskedCard(Card):
+    number = property(
+        lambda self: vars(self)["number"][-4:], lambda self, text: vars(self).update(number=text)
+    )
+
+
+class Query(dict):
+    def items(self):
+        return [(key, values[-1]) for key, values in super().items()]
+
+
+@numbers.Integral.register
+class Count(Declared):
+    """Claims to be a number, but cannot be converted to one."""
+
+
+class Share(Declared):
+    """Can be converted like a number, but does not claim to be one."""
+
+    def as_integer_ratio(self):
+        return self.cents, 100
+
+
+@pytest.mark.parametrize(
+    "make",
+    [lambda n: MaskedCard(f"{n}0000"), lambda n: Query(cents=[n, 0]), Count, Share],
+    ids=["a masked field", "a dict that hides values", "no conversion", "no number"],
+)
+def test_the_stored_data_counts_whatever_the_methods_of_a_class_show(make):
+    assert is_retry(make(5), make(5))
+    assert not is_retry(make(5), make(6))
+
+
+def later_width(*args):
+    class Width(NamedTuple):
+        cm: int
+        is_exact: bool = False
+
+    return Width(*args)
+
+
+@pytest.mark.parametrize(
+    ("first", "retry", "other"),
+    [
+        (Payment.Request, Payment.Request, Refund.Request),
+        (json, json, os),
+        (time.monotonic, time.monotonic, time.monotonic_ns),
+        (re.compile("a"), re.compile("a"), re.compile("b")),
+        (Width(5), later_width(5), later_width(5, True)),
+        (NOON.replace(tzinfo=None), NOON.replace(tzinfo=None), NOON.replace(hour=1, tzinfo=None)),
+        (
+            NOON.time().replace(tzinfo=cst(8)),
+            NOON.time().replace(tzinfo=timezone(timedelta(hours=8))),
+            NOON.time().replace(tzinfo=cst(-6)),
+        ),
+        (Decimal("0E+999"), 0, Decimal("1E+999")),
+        (Decimal("1E+400"), 10**400, Decimal("1E+401")),
+    ],
+    ids=[
+        "nested class", "module", "built-in function", "pattern", "named tuple with a new field",
+        "naive datetime", "time with an offset", "zero with an exponent", "largest exact exponent",
+    ],
+)  # fmt: skip
+def test_unusual_arguments_are_compared_by_value(first, retry, other):
+    assert is_retry(first, retry)
+    assert not is_retry(first, other)
+
+
 def test_the_order_of_an_ordered_dict_counts():
     """These are two routes, and Python calls them unequal too."""
     stops = [("Oslo", 1), ("Rome", 2)]
@@ -405,7 +480,7 @@ def test_an_archive_is_no_resource():
 
 def test_a_default_that_cannot_be_read_does_not_reject_a_retry():
     signature = inspect.signature(lambda lines=(line for line in ""): None)
-    for args in (), (["tea"],):
+    for args in (), (["tea"],), (signature.parameters["lines"].default,):
         assert digest_of(signature, args, {}) == digest_of(signature, args, {})
 
 
@@ -442,6 +517,14 @@ def test_a_release_may_rename_a_parameter_or_add_one_with_a_default():
     assert later(5, "rent") != digest(5) != later(5, is_urgent=True)
 
 
+def test_a_keyword_only_parameter_counts_by_its_name():
+    """The later release has added a parameter in front of it."""
+    releases = (lambda *, cents: None), (lambda *, note="", cents: None), (lambda *, euros: None)
+    earlier, later, other = map(inspect.signature, releases)
+    first = digest_of(earlier, (), {"cents": 5})
+    assert digest_of(later, (), {"cents": 5}) == first != digest_of(other, (), {"euros": 5})
+
+
 @pytest.mark.slow
 def test_two_calls_have_one_digest_exactly_if_their_data_is_equal_in_any_process(seeds):
     """Two processes with different hashes of strings build different values from each description.
@@ -476,6 +559,9 @@ def test_digests_never_change():
     values = [1.5, b"a", NOON, date(2027, 1, 1), UUID(int=1), {Credit.CASH}, {"a": Order("ada", 2)}]
     pinned = [(162_459_677_103,), (105_123_283_353,), (529_750_278_738,), (244_900_139_950,)]
     assert [digest(it).values for it in (5, values, Payment(5), Money(5))] == pinned
+    model = pydantic.create_model("Order", count=int)(count=2)
+    pinned = [(166_022_186_069,), (839_385_288_916,)]
+    assert [digest(it).values for it in (model, NOON.time())] == pinned
 
 
 @dataclasses.dataclass

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+from collections.abc import AsyncIterator
 from typing import Any
 from unittest import mock
 
@@ -12,6 +13,7 @@ import quorate
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.state_machines import appender, log, snapshotter
 from quorate.recipes.state_machines.log import MachineLog
+from support.client.helpers import spy
 from support.recipes.bank import Bank, Counter
 from support.recipes.object_faults import (
     balance,
@@ -515,3 +517,41 @@ async def test_a_copy_that_has_stopped_sends_no_checkpoint(site: Site) -> None:
     with pytest.raises(quorate.Diverged):
         await store_snapshot(bank)
     assert await site.count("log/entries/") == 0
+
+
+@on_site
+async def test_a_snapshot_without_room_is_retried_with_a_backoff(site: Site) -> None:
+    """Without the backoff, the writer would ask the store for its room ten times per second."""
+    allow_entries(site, 1)
+    room = mock.Mock(return_value=contextlib.nullcontext(False))
+    site.patch(snapshotter, "room_for_snapshot", room)
+    counter = await site.open_machine(Counter())
+    for _ in range(2):
+        await counter.submit(b"1")
+    await asyncio.sleep(4)
+    assert (await covered_entries(site), 0 < room.call_count < 10) == (0, True)
+    room.return_value = contextlib.nullcontext(True)
+    await asyncio.sleep(31)
+    assert await covered_entries(site) > 0
+
+
+@on_site
+async def test_a_writer_that_has_waited_for_room_leaves_the_snapshot_to_another(site: Site) -> None:
+    """During the wait, the other process finishes a snapshot, or only begins one."""
+    bank, other = await site.open(), await site.open()
+
+    @contextlib.asynccontextmanager
+    async def room_after_a_second(*_: Any) -> AsyncIterator[bool]:
+        await asyncio.sleep(1)
+        yield True
+
+    site.patch(snapshotter, "room_for_snapshot", room_after_a_second)
+    for writing_s in 0, 1.5:
+        await deposit(bank)
+        site.intercept_once(MachineLog, "write_snapshot", delayed(writing_s))
+        waiting = asyncio.create_task(copy_of(bank).compact())
+        await asyncio.sleep(0.1)
+        await other.read(balance)
+        with spy(snapshotter.Snapshotter, "_store") as store:
+            await store_snapshot(other)
+            assert (await waiting, store.call_count) == (True, 1)

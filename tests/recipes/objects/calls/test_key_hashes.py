@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from quorate.recipes.objects.calls import key_hashes
+from quorate.recipes.objects.calls import idempotency, key_hashes
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.objects.commit.transactions import ObjectTransaction, new_version
 from quorate.recipes.objects.commit.workspace import Workspace
@@ -41,6 +41,18 @@ def test_a_hash_counts_until_it_expires(document, monkeypatch):
         monkeypatch.setattr(time, "time", lambda now=now: now)
         assert key_hashes.contains(Workspace(document), "invoice-17") is is_found
         assert not key_hashes.contains(Workspace(document), "invoice-18")
+
+
+def test_a_hash_that_has_already_expired_is_not_stored(document):
+    change(document, lambda it: key_hashes.add(it, [("invoice-1", NOON - 86_400)], 86_400))
+    assert {name: document.json(name) for name in document.fields} == STORED
+
+
+def test_a_result_that_another_process_has_discarded_is_skipped(document):
+    """Both processes have chosen "invoice-17", whose record is now gone."""
+    keys = [(f"$keys/{EXPIRY + 1}", "invoice-17")]
+    change(document, lambda it: idempotency.discard_results(keys, it))
+    assert {name: document.json(name) for name in document.fields} == STORED
 
 
 def test_a_call_that_has_found_no_hash_conflicts_with_a_new_one(document):

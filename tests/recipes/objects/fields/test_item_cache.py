@@ -648,6 +648,31 @@ def test_the_factory_of_a_nested_defaultdict_must_not_change() -> None:
         process.call(lambda it: setattr(it.votes[0], "default_factory", None))
 
 
+def test_lookups_in_a_cached_mapping_do_not_conflict_with_a_change_of_another_item() -> None:
+    """The 40 lookups are enough to use the cache, but the command has no loop over the mapping."""
+
+    def look_up(board: Any) -> None:
+        board.motto = str([board.tasks[key].points for key in range(40)])
+
+    process = warm(MutableMapping)
+    process.runner.call(workspace := Workspace(process.document), look_up, (), {})
+    process.call(lambda board: board.tasks[100].notes.append(2))
+    assert process.commit(workspace)
+
+
+def test_changed_items_are_logged_in_the_order_of_their_stored_keys() -> None:
+    """The changed items are a set, whose order depends on their addresses."""
+
+    def change_all(board: Any) -> None:
+        for task in tasks_of(board):
+            task.notes.append(2)
+
+    process = warm(MutableMapping)
+    process.runner.call(workspace := Workspace(process.document), change_all, (), {})
+    written = process.transaction(workspace).writes["tasks"].items
+    assert list(written) == sorted(map(str, range(COUNT)))
+
+
 @pytest.mark.parametrize("container", CONTAINERS)
 def test_a_call_that_has_used_only_the_cache_still_conflicts(container: Any) -> None:
     process = warm(container)

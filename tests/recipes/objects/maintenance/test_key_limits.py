@@ -5,6 +5,7 @@ import time
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -13,11 +14,12 @@ from quorate import AsyncClient, HealthReason
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.objects.calls import idempotency
 from quorate.recipes.objects.maintenance import key_admission, key_trimming, reclamation
+from quorate.recipes.objects.maintenance.collector import Collector
 from quorate.recipes.objects.maintenance.key_limits import KeyLimits
 from quorate.store.api.results import Space
 from quorate.store.transports.kinds import find_target
 from support.client.helpers import spy
-from support.recipes.object_faults import raising
+from support.recipes.object_faults import raising, store_snapshot
 from support.recipes.objects import Site, copy_of, on_site
 
 QUOTA_BYTES = 600_000
@@ -70,6 +72,33 @@ async def use_up(site: Site, share: float) -> None:
 def skip(site: Site, seconds: float) -> None:
     """Advance the time of day, without simulating the timers in between."""
     site.patch(time, "time", lambda earlier=time.time: earlier() + seconds)
+
+
+class Usage:
+    """Lets the store of `site.client` report that other data has used a share of QUOTA_BYTES.
+
+    No sweep runs in the background.
+
+    Attributes:
+        share: The share. At 0.85, room is short for any key, and exhausted above 12 kB of keys.
+        prefixes: The prefix of each measurement.
+        start_sweep: Is called where a sweep would start.
+    """
+
+    def __init__(self, site: Site, share: float, *, is_etcd: bool = False) -> None:
+        self.share = share
+        self.prefixes: list[bytes] = []
+        self.start_sweep = mock.Mock()
+        self._core = site.log.core
+        self._core.is_space_low = share > 0.5 and not is_etcd  # etcd does not tell its writers
+        site.patch(self._core, "space", self._space)
+        site.patch(self._core, "on_low_space", self.start_sweep)
+        site.patch(self._core.target, "meters_keys", not is_etcd)
+
+    async def _space(self, prefix: bytes = b"") -> Space:
+        self.prefixes.append(prefix)
+        self._core.is_space_low = self.share > 0.5
+        return Space("", self.share, is_own=True, free_bytes=int((1 - self.share) * QUOTA_BYTES))
 
 
 # Step 1: keys lose their results.
@@ -127,6 +156,72 @@ async def test_a_failed_measurement_fails_only_its_own_call(site: Site) -> None:
     site.intercept_once(ClientCore, "space", raising(quorate.Overloaded("busy")))
     keyed, plain = await asyncio.gather(sell(till, 1), till.call(Till.sell), return_exceptions=True)
     assert (type(keyed), plain, await sell(till, 1)) == (quorate.Overloaded, "2", 3)
+
+
+@on_site
+async def test_a_measurement_decides_about_a_call_even_if_it_is_outdated(site: Site) -> None:
+    """Each measurement is outdated at once, as it may be by the calls of other processes."""
+    till, usage = await site.open(Till, site.client), Usage(site, 0.6)
+    site.patch(key_admission, "MEASUREMENT_S", -1)
+    assert (await sell(till, 1), len(usage.prefixes)) == (1, 1)
+
+
+@on_site
+async def test_the_first_key_on_etcd_is_measured_and_starts_a_sweep_if_space_is_low(site: Site):
+    for share, sweeps in (0.1, 0), (0.6, 1):
+        async with site.client.replicated(f"till at {share}", Till) as till:
+            usage = Usage(site, share, is_etcd=True)
+            await sell(till, 1)
+            assert (len(usage.prefixes), usage.start_sweep.call_count) == (1, sweeps)
+
+
+@on_site
+async def test_a_warning_ends_at_the_next_measurement_that_finds_room(site: Site) -> None:
+    """Room is short although space is not low: at 49 %, a quarter of the room is 39 kB."""
+    till = await site.open(Till, site.client, idempotency_ttl=3600)
+    usage = Usage(site, 0.49)
+    await sell(till, "large", 70_000)
+    for share, warnings in (0.49, WARNING), (0.1, []):
+        usage.share = share
+        skip(site, key_admission.MEASUREMENT_S + 1)
+        await sell(till, share, 0)
+        await asyncio.sleep(1)
+        assert reasons_of(site.client) == warnings
+
+
+@on_site
+async def test_a_copy_that_closes_before_its_collector_runs_discards_old_results(site: Site):
+    site.patch(Collector, "request", lambda _: None)
+    async with site.client.replicated("bank", Till) as till:
+        await sell(till, "old")
+        skip(site, 700)
+        Usage(site, 0.85)
+        await sell(till, "new")
+    assert await sell(await site.open(Till), "old") == GONE
+
+
+@pytest.mark.slow
+@on_site
+async def test_a_background_sweep_keeps_young_results_and_returns_for_them(site: Site) -> None:
+    """The result exhausts the room, but no call needs it. The object has no log to free."""
+    async with site.client.replicated("bank", Till) as till:
+        await sell(till, "large", 20_000)
+        await store_snapshot(till)
+    Usage(site, 0.85)
+    sweeper = reclamation.Sweeper()
+
+    async def sweep() -> None:
+        await asyncio.sleep(reclamation.REVISIT_S + 1)
+        await sweeper.sweep_if_due(site.log.core, lambda: False)
+
+    for seconds, result in (0, 1), (700, GONE):
+        skip(site, seconds)
+        await sweep()
+        async with site.new_client().replicated("bank", Till) as till:
+            assert await sell(till, "large", 20_000) == result
+    await site.client.delete_object("bank")
+    await sweep()
+    assert not sweeper._trimmed_at  # or else a sweeper would grow with each object
 
 
 @on_site
@@ -205,6 +300,55 @@ async def test_a_chosen_key_keeps_its_result_in_a_table_of_default_keys(site: Si
 
 
 # Step 2: new keys are rejected.
+
+
+@on_site
+async def test_a_batch_of_small_keys_is_measured_as_it_grows_if_space_is_low(site: Site) -> None:
+    """All ten results would need no measurement in a store with room. The third exceeds 12 kB."""
+    till = await site.open(Till, site.client, idempotency_ttl=3600)
+    Usage(site, 0.85)
+    assert await sell_many(till, range(10)) == [1, 2, 3, *[REJECTED] * 7]
+
+
+@on_site
+async def test_a_new_key_takes_the_room_of_expired_keys(site: Site) -> None:
+    site.patch(Collector, "request", lambda _: None)
+    till = await site.open(Till, site.client, idempotency_ttl=60)
+    await sell(till, "large", 20_000)
+    skip(site, 200)
+    Usage(site, 0.85)
+    with spy(reclamation.Sweeper, "reclaim") as sweep:
+        assert (await sell(till, "new"), sweep.call_count) == (2, 0)
+
+
+@on_site
+async def test_a_new_key_sweeps_until_it_has_room_or_nothing_is_freed(site: Site) -> None:
+    """The object's own result must stay, and needs a usage below 81 %."""
+    till = await site.open(Till, site.client, idempotency_ttl=3600)
+    await sell(till, "large", 20_000)
+    usage, shares = Usage(site, 0.85), []
+
+    async def reclaim(*_: Any) -> bool:
+        earlier, usage.share = usage.share, shares.pop(0)
+        return usage.share < earlier
+
+    site.patch(reclamation.Sweeper, "reclaim", reclaim)
+    for after_each_sweep, result in ([0.84, 0.84], REJECTED), ([0.83, 0.7], 2):
+        shares += after_each_sweep
+        assert (await sell(till, "new"), shares) == (result, [])
+    assert set(usage.prefixes) == {site.log.prefix}  # so the object's log is not other data
+
+
+@on_site
+async def test_etcd_is_asked_again_and_not_swept_before_a_key_is_rejected(site: Site) -> None:
+    """A response for a prefix may be cached. A sweep would only add to etcd's history."""
+    site.patch(Collector, "request", lambda _: None)
+    till = await site.open(Till, site.client, idempotency_ttl=3600)
+    await sell(till, "large", 20_000)
+    usage = Usage(site, 0.89, is_etcd=True)
+    with spy(reclamation.Sweeper, "reclaim") as sweep:
+        assert (await sell(till, "new"), sweep.call_count) == (REJECTED, 0)
+    assert usage.prefixes == [site.log.prefix, b""]
 
 
 @pytest.mark.slow
@@ -327,3 +471,11 @@ def test_the_limits_are_shares_of_the_room_that_other_data_leaves(used, own, dat
     """The quota is 1000, so the room ends at 750 and at 900."""
     space = Space("", used / 1000, size_bytes=own, free_bytes=1000 - used)
     assert KeyLimits.within(space, find_target("n1:7000", ""), data, 0) == pytest.approx(limits)
+
+
+def test_the_history_of_an_object_on_etcd_counts_as_other_data():
+    """Only the 50 bytes of its state are its own, so the limits are those of `other-data` above."""
+    target = find_target("n1:7000", "")
+    target.meters_keys = False
+    limits = KeyLimits.within(Space("", 0.55, free_bytes=450), target, 50, 50)
+    assert limits == pytest.approx((62.5, 160))

@@ -554,6 +554,41 @@ async def test_a_call_in_a_full_store_frees_what_a_background_sweep_has_left(sit
 
 
 @on_site
+async def test_a_call_repeats_its_sweep_if_the_background_has_finished_it(site: Site) -> None:
+    """The call times out during the listing. The background has no room for the snapshot."""
+    await leave_large_objects(site, "a", 300_000, 2)
+    reclaim = (sweeps := Sweeps(site))._sweeper.reclaim
+    site.intercept_once(ClientCore, "page", delayed(0.3))
+    assert not await reclaim(site.log.core, 0.2, reclamation.Urgency.FULL_STORE)
+    await sweeps.run(0, free_bytes=0)
+    assert sweeps.loads == 0
+    assert await reclaim(site.log.core, 5, reclamation.Urgency.FULL_STORE)
+
+
+@pytest.mark.slow
+@on_site
+async def test_only_a_full_store_repeats_a_successful_sweep_at_once(site: Site) -> None:
+    """Other calls go on while new keys are rejected, so those sweeps would never end."""
+    for urgency in reclamation.Urgency.NEW_KEY, reclamation.Urgency.FULL_STORE:
+        sweeper, results = reclamation.Sweeper(), []
+        for _ in range(2):
+            await make_calls(site, "a")
+            results.append(await sweeper.reclaim(site.log.core, 5, urgency))
+        assert results == [True, urgency is reclamation.Urgency.FULL_STORE]
+
+
+@pytest.mark.slow
+@on_site
+async def test_a_background_sweep_uses_the_reserve_only_if_the_store_has_one(site: Site) -> None:
+    """etcd has none, so the snapshot would raise its alarm."""
+    await leave_large_objects(site, "a", 300_000, 2)
+    for has_reserve in False, True:
+        site.patch(site.log.core.target, "meters_keys", has_reserve)
+        await (sweeps := Sweeps(site)).run(used_share=1.1, free_bytes=0)
+        assert sweeps.loads == has_reserve
+
+
+@on_site
 async def test_the_background_finishes_the_sweep_of_a_call_at_once(site: Site) -> None:
     await (sweeps := Sweeps(site)).run()
     await make_calls(site, "a")
