@@ -226,6 +226,27 @@ def test_a_former_writer_without_a_successor_passes_and_leaves_no_rows(shop):
     assert shop.database.sql("SELECT n FROM counter") == [(2,)]
 
 
+@pytest.mark.parametrize(
+    ("first", "second"), [(writer(5), writer(7)), (writer(9), reader(7))], ids=["former", "newer"]
+)
+@servers("postgres")
+def test_a_wait_for_a_writer_that_rolls_back_is_no_serialization_failure(
+    shop, first, second, monkeypatch
+):
+    """The snapshot lacks nothing. After a commit, the server would notice the changed token."""
+    monkeypatch.setattr(former_holders, "GRACE_S", HANG_S)
+    late, request = shop.increment(first), shop.connect()
+    is_waiting = (
+        f"SELECT 1 FROM pg_stat_activity WHERE pid = {request.info.backend_pid} "
+        "AND wait_event IN ('PgSleep', 'advisory')"
+    )
+    with ThreadPoolExecutor(1) as pool:
+        waiting = pool.submit(fence, request, second)
+        wait_until(lambda: shop.database.sql(is_waiting))
+        late.rollback()
+        waiting.result()
+
+
 @servers("postgres")
 def test_the_search_for_an_unseen_reader_leaves_no_savepoint(shop):
     with pytest.raises(psycopg.errors.InvalidSavepointSpecification):
@@ -244,10 +265,10 @@ def test_only_a_former_writer_with_one_snapshot_searches_for_an_unseen_reader(sh
 @servers("mariadb")
 def test_a_deadlock_during_the_check_of_the_snapshot_fails_the_fence(shop):
     """The server has rolled the transaction back, so the fence's rows are no longer locked."""
-    deadlock = "SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213"
+    deadlock = "SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'a deadlock'"
     request = rewrite_statements(shop.connect(), lambda it: deadlock if "STATEMENT" in it else it)
     query(request, "BEGIN")
-    with pytest.raises(Exception, match="1213"):
+    with pytest.raises(Exception, match="a deadlock"):
         fence(request, writer(7))
 
 
@@ -262,9 +283,12 @@ def test_a_mariadb_without_snapshot_isolation_is_checked_like_mysql(shop):
 
 @servers("mariadb", "mariadb-as-mysql", "mysql")
 def test_readers_that_have_read_first_pass_side_by_side(shop):
-    """No writer has ever counted, and each reader adds a row next to where the count belongs."""
-    for has_committed in True, False, False, False:
-        request = shop.connect()
+    """No writer has ever counted, and each reader adds a row next to where the count belongs.
+
+    For that, each row must sort before the earlier ones. It is named after its session."""
+    requests = [shop.connect() for _ in range(4)]
+    requests.sort(key=lambda it: str(it.thread_id() % 1000), reverse=True)
+    for request, has_committed in zip(requests, [True, False, False, False], strict=True):
         query(request, "SET innodb_lock_wait_timeout = 1")
         query(request, "SELECT * FROM users")
         fence(request, reader(7))

@@ -937,3 +937,38 @@ async def test_a_response_that_the_link_cannot_have_delayed_leaves_the_window_op
         session.on_written(Written(session.id, frame.first, [DONE] * len(frame.commands)), now)
     ask(session, *[A] * 100)
     assert [len(frame.commands) for frame in session.new_frames(2.5, 0)] == [100]
+
+
+@pytest.mark.parametrize(
+    ("code", "is_final"), [(Code.INVALID_ARGUMENT, True), (Code.PERMISSION_DENIED, False)]
+)
+@on_a_loop
+async def test_under_pbft_only_an_invalid_write_fails_without_being_withdrawn(
+    code: Code, is_final: bool
+) -> None:
+    """A faulty replica could have a denied write executed once the permission is granted."""
+    session = ClientSession(0.0, is_replayable=True)
+    [call] = sent(session, A)
+    assert session.on_rejected(refused(1, 2, code)) is not is_final
+    assert call.future.done() is is_final
+    call.future.cancel()
+
+
+@pytest.mark.parametrize(
+    ("has_existed", "now", "is_moved"),
+    [(True, SESSION_IDLE_S, True), (True, SESSION_IDLE_S + 1, False), (False, 1, False)],
+)
+@on_a_loop
+async def test_under_pbft_only_the_recent_loss_of_a_session_shows_that_a_write_has_not_run(
+    has_existed: bool, now: float, is_moved: bool
+) -> None:
+    """Otherwise, it may have run before an eviction, or a replay may yet open the session."""
+    session = ClientSession(0.0, is_replayable=True)
+    if has_existed:
+        sent(session, A)
+        session.on_written(Written(session.id, 1, [DONE, DONE]), 0.0)
+    [call] = ask(session, B)
+    [frame] = session.new_frames(0.0, 0)
+    session.on_expired(refused(frame.first, len(frame.commands), Code.SESSION_EXPIRED), now)
+    assert list(session.waiting) == [call] * is_moved
+    assert is_moved or isinstance(call.future.exception(), OutcomeUnknown)
