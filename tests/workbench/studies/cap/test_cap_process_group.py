@@ -44,7 +44,9 @@ def test_a_world_runs_on_processes_and_its_outputs_satisfy_its_properties(tmp_pa
 
 
 def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The process ends because it cannot import this module, whatever path the tests were given."""
     monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("PYTHONPATH", raising=False)
 
     async def main() -> None:
         async with asyncio.timeout(60), ProcessGroup([Stranger("n1")], tmp_path, print):
