@@ -324,7 +324,8 @@ def main() -> None:
             print("a store that fills the memory, which takes minutes", file=sys.stderr)
             fill_memory(deployment)
         except BaseException:
-            print(machine.attempt("docker compose logs --tail 40 n1 n2 n3").stdout, file=sys.stderr)
+            logs = machine.attempt("docker compose logs --tail 40 n1 n2 n3 program")
+            print(logs.stdout, logs.stderr, file=sys.stderr)
             raise
 
 
