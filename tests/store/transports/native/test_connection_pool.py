@@ -6,6 +6,7 @@ from unittest import mock
 
 import pytest
 
+from quorate._util import name_cache
 from quorate.store.api.messages import Hello
 from quorate.store.config.connection_string import Credentials
 from quorate.store.transports.native import leader_search
@@ -293,6 +294,25 @@ async def test_a_kept_connection_is_not_used_after_its_name_has_moved(world: Wor
 
     with mock.patch.object(Loop, "getaddrinfo", moved):
         assert await search.passes(1) == "new"
+
+
+@simulate(seeds=1)
+async def test_a_leaders_name_that_has_led_to_a_follower_is_dialled_again(world: World) -> None:
+    """The containers were created anew, and n2 has got the former IP address of n1. DNS fails for
+    the first second, so the client dials that address. n2 names n1 as the leader, as all do. 50
+    passes take 5 s, of which the client stays with n2 for 3.5 s. It dials n3 only once."""
+    (_, _, n3), look_up = start_cluster(world), Loop.getaddrinfo
+
+    async def former(loop: Loop, name: str, port: int, **options: int) -> object:
+        return await look_up(loop, name.replace("n1", "n2"), port, **options)
+
+    await asyncio.sleep(0.1)  # the replicas must bind their real addresses
+    with mock.patch.object(Loop, "getaddrinfo", former):
+        await asyncio.gather(*map(name_cache.remember, NAMES))
+    search = Search(*NAMES)
+    with mock.patch.object(Loop, "getaddrinfo", side_effect=socket.gaierror(socket.EAI_AGAIN, "")):
+        assert await search.passes(10) is None
+    assert (await search.passes(50), n3.connections) == ("n1", 1)
 
 
 @simulate(seeds=1)

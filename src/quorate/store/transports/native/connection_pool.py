@@ -180,8 +180,8 @@ class ConnectionPool:
         is_first, wait_s = replica.stage is Stage.UNTRIED, self._wait_s(replica, now)
         replica.stage, replica.asked_at = Stage.ACCEPTED, now
         # The address may lead to another replica next time, as that of a load balancer does. So a
-        # replica that is cut off from the leader must not be asked forever.
-        if now > replica.leaderless_since + (self._redial_s(replica) or DIAL_S):
+        # replica that shows no way to the leader must not be asked forever.
+        if now > replica.dead_end_since + (self._redial_s(replica) or DIAL_S):
             replica.redials += 1
             replica.disconnect()
         # The token in the client's file may have been replaced since the connection logged in.

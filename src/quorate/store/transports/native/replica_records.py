@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from quorate._util.attempts import STAGGER_S
 from quorate._util.backoff import Backoff
-from quorate.store.config.addresses import Address
+from quorate.store.config.addresses import Address, client_address
 from quorate.store.transports.failure_detector import TIMEOUT_MAX_S, FailureDetector
 from quorate.store.transports.native.connection import ReplicaConnection, describe_failure
 from quorate.store.transports.native.member_addresses import MemberAddresses
@@ -39,7 +39,7 @@ class ReplicaRecord:
         stage: How far the latest attempt has come.
         asked_at: When that attempt began, on the event loop's clock.
         announced_at: When the replica last announced itself to a client that was not idle.
-        leaderless_since: Since when the replica at the end of the connection has lacked a leader.
+        dead_end_since: Since when the connection has shown no way to a leader.
         redials: How often the address was dialled again in the hope of another replica.
         is_suspected: Whether the link in use leads to this replica, and is silent.
         was_named: Whether a replica has named this one as the leader.
@@ -77,7 +77,7 @@ class ReplicaRecord:
 
     def release(self) -> None:
         """Forget the connection without closing it, because it may become the link."""
-        self._connection, self.leaderless_since = None, math.inf
+        self._connection, self.dead_end_since = None, math.inf
 
     def disconnect(self) -> None:
         """Close the connection, if there is one."""
@@ -102,7 +102,7 @@ class ReplicaRecord:
 
     def reset(self) -> None:
         """Forget the search that has ended."""
-        self.leaderless_since = math.inf
+        self.dead_end_since = math.inf
         self.redials = 0
         self.stage = Stage.UNTRIED
         self.asked_at = self.announced_at = -math.inf
@@ -124,8 +124,12 @@ class ReplicaRecord:
         """Record that the replica has sent a Hello."""
         self.stage, self.failure, self.has_timed_out = Stage.ENDED, None, False
         self.detector.add_sample(link.round_trip_s, link.hello_at)
-        since = min(self.leaderless_since, link.hello_at)
-        self.leaderless_since = since if link.hello.problem else math.inf
+        # While DNS is slow, the client dials the leader's former IP address, which may now belong
+        # to a follower. That follower would redirect the client to the same name forever.
+        hello = link.hello
+        is_circular = hello.leader and client_address(hello.leader) == self.address
+        since = min(self.dead_end_since, link.hello_at)
+        self.dead_end_since = since if hello.problem or is_circular else math.inf
 
     async def request_relay(self, connection: ReplicaConnection) -> None:
         """Ask for a relay over the replica's connection, which is kept if the replica declines."""
