@@ -15,6 +15,7 @@ import pytest
 import quorate
 from quorate import AsyncClient, Unavailable
 from quorate.client.async_client import core_of
+from quorate.store.api.messages import Hello
 from quorate.store.replication.replicator import Replicator
 from quorate.store.transports.native import dispatcher, folder_launcher
 from quorate.store.transports.native.embedded import _EmbeddedSearch
@@ -269,7 +270,7 @@ async def test_a_command_without_a_replica_of_its_own_reports_the_others(world: 
     replica = search._replicas["n1", 7001]
     search._on_failed(replica, ConnectionRefusedError())
     assert search.problem == "cannot connect to n1:7001"
-    search._on_greeted(replica, mock.Mock(round_trip_s=0.001, hello_at=0.0))
+    search._on_greeted(replica, mock.Mock(round_trip_s=0.001, hello_at=0.0, hello=Hello()))
     assert search.problem is None
 
 
