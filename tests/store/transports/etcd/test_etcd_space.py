@@ -62,6 +62,15 @@ async def sell(till, key):
         return REJECTED
 
 
+def small_etcd(quota_bytes):
+    """Return an etcd whose size follows each write, for tests that skip minutes between calls.
+
+    By default, etcd updates its size every 100 ms. On a fast machine, that is several of those
+    minutes, so the client would reject calls because of a history that has long been compacted.
+    """
+    return Etcd(quota_backend_bytes=quota_bytes, backend_batch_limit=1)
+
+
 async def compact(client):
     """Compact the history, and wait until etcd has done so and shows it in its size.
 
@@ -77,7 +86,7 @@ async def compact(client):
 async def sell_for_hours(etcd, monkeypatch, minutes, objects=1, **options):
     """Call all objects at once each minute, and compact the history every five minutes.
 
-    Returns the sales of the first object, the results of retries of its first and its last call,
+    Returns the sales of the first object, the results of retries of its first and its last sale,
     and the problems of the client.
     """
     real_time, sales = time.time, []
@@ -91,13 +100,14 @@ async def sell_for_hours(etcd, monkeypatch, minutes, objects=1, **options):
                 await copy_of(till)._snapshotter.store_if_due()
             if minute % 5 == 0:
                 await compact(client)
-        retries = [await sell(tills[0], key) for key in (1, minutes)]
+        sold_at = [minute for minute, sale in enumerate(sales, 1) if sale != REJECTED]
+        retries = [await sell(tills[0], key) for key in (sold_at[0], sold_at[-1])]
         return sales, retries, client.health().problems
 
 
 def test_keys_lose_their_results_before_a_small_etcd_is_full(monkeypatch):
     """The results of 120 calls take 6 MB, and the quota is 5 MiB."""
-    with Etcd(quota_backend_bytes=5 << 20) as etcd:
+    with small_etcd(5 << 20) as etcd:
         sales, retries, _ = asyncio.run(sell_for_hours(etcd, monkeypatch, 120))
         assert etcd.ctl("alarm", "list") == ""
     assert (sales, retries) == (list(range(1, 121)), [GONE, 120])
@@ -105,13 +115,19 @@ def test_keys_lose_their_results_before_a_small_etcd_is_full(monkeypatch):
 
 def test_keys_that_must_keep_their_results_are_rejected_before_the_alarm(monkeypatch):
     """Eight objects grow at the same rate, so their snapshots are due together. The results of 480
-    calls take 9.6 MB, which is more than 65 % of the quota."""
+    calls take 9.6 MB, which is more than 65 % of the quota. Those of the first ten minutes take
+    13 %, so they fit. Which later calls are rejected varies, because the history counts as used,
+    and each compaction makes room again."""
     monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 20_000)
-    with Etcd(quota_backend_bytes=QUOTA_BYTES) as etcd:
+    with small_etcd(QUOTA_BYTES) as etcd:
         selling = sell_for_hours(etcd, monkeypatch, 60, objects=8, idempotency_ttl=86_400)
         sales, retries, [problem] = asyncio.run(selling)
         assert etcd.ctl("alarm", "list") == ""
-    assert (sales[:20], retries) == (list(range(1, 21)), [1, REJECTED])
+    assert REJECTED not in sales[:10]
+    assert REJECTED in sales[10:]
+    sold = [sale for sale in sales if sale != REJECTED]
+    assert sold == list(range(1, len(sold) + 1))  # so no rejected call has run
+    assert retries == [1, len(sold)]
     assert problem.reason is quorate.HealthReason.KEYS_NEAR_QUOTA
     assert "--quota-backend-bytes" in problem.remedy
 
