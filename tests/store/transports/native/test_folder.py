@@ -3,7 +3,8 @@
 import logging
 import queue
 import sqlite3
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import pytest
@@ -131,12 +132,13 @@ def test_a_relay_of_another_store_or_namespace_delivers_nothing_and_does_not_sto
     outbox = Outbox("mail")
     delivered = queue.SimpleQueue[tuple[str, int]]()
 
-    def start_worker(name: str, namespace: str = "") -> Client:
-        client = Client(tmp_path / name, namespace=namespace, timeout=HANG_S)
-        relay = outbox.relay(client, lambda: sqlite3.connect(tmp_path / "db", timeout=HANG_S))
-        relay(lambda message: delivered.put((name + namespace, message.payload)))
-        client.start()
-        return client
+    @contextmanager
+    def worker(name: str, namespace: str = "") -> Iterator[Client]:
+        with Client(tmp_path / name, namespace=namespace, timeout=HANG_S) as client:
+            relay = outbox.relay(client, lambda: sqlite3.connect(tmp_path / "db", timeout=HANG_S))
+            relay(lambda message: delivered.put((name + namespace, message.payload)))
+            client.start()
+            yield client
 
     def send(number: int) -> None:
         with closing(sqlite3.connect(tmp_path / "db", timeout=HANG_S)) as db, db:
@@ -144,10 +146,10 @@ def test_a_relay_of_another_store_or_namespace_delivers_nothing_and_does_not_sto
 
     with closing(sqlite3.connect(tmp_path / "db")) as db, db:
         create_outbox(db)
-    with start_worker("production"):
+    with worker("production"):
         send(1)
         assert delivered.get(timeout=HANG_S) == ("production", 1)
-        with start_worker(folder, namespace) as stray:
+        with worker(folder, namespace) as stray:
             wait_until(lambda: error in repr(stray.jobs.list()))
         for number in (2, 3):  # a fenced relay would deliver 2 again and again
             send(number)
