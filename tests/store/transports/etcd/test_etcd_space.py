@@ -115,16 +115,16 @@ def test_keys_lose_their_results_before_a_small_etcd_is_full(monkeypatch):
 
 def test_keys_that_must_keep_their_results_are_rejected_before_the_alarm(monkeypatch):
     """Eight objects grow at the same rate, so their snapshots are due together. The results of 480
-    calls take 9.6 MB, which is more than 65 % of the quota. Those of the first ten minutes take
-    13 %, so they fit. Which later calls are rejected varies, because the history counts as used,
+    calls take 9.6 MB, which is more than 65 % of the quota. Those of the first 20 minutes take
+    25 %, so they fit. Which later calls are rejected varies, because the history counts as used,
     and each compaction makes room again."""
     monkeypatch.setattr(f"{__name__}.RECEIPT_BYTES", 20_000)
     with small_etcd(QUOTA_BYTES) as etcd:
         selling = sell_for_hours(etcd, monkeypatch, 60, objects=8, idempotency_ttl=86_400)
         sales, retries, [problem] = asyncio.run(selling)
         assert etcd.ctl("alarm", "list") == ""
-    assert REJECTED not in sales[:10]
-    assert REJECTED in sales[10:]
+    assert REJECTED not in sales[:20]
+    assert REJECTED in sales[20:]
     sold = [sale for sale in sales if sale != REJECTED]
     assert sold == list(range(1, len(sold) + 1))  # so no rejected call has run
     assert retries == [1, len(sold)]
