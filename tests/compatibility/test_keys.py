@@ -56,6 +56,7 @@ async def stored_records(cluster):
         ("0.3.0", "repeated"),
         ("0.3.0+6eca920ed", "repeated"),
         ("0.4.0", "rejected"),
+        ("0.4.0+7be705b01", "rejected"),
     ],
 )
 def test_the_keys_of_a_release_stop_each_call(client, postgres_server, version, of_others):

@@ -1,0 +1,657 @@
+SET check_function_bodies = false;
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE SCHEMA quorate;
+CREATE FUNCTION quorate.quorate_append(_store text, _format integer, _epoch bigint, _entry bytea, _new_epoch bigint, _only_after bigint, _deadline_ms bigint, _now_max_ms bigint, _channels text[]) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    tail record;
+    clock bigint;
+    channel text;
+    ignored text; -- unlike PERFORM, an assignment does not start the executor
+BEGIN
+    -- When a lease expires, all processes try to append after the same slot. Those that come too
+    -- late must not queue for the lock, where they would delay other renewals.
+    IF _only_after IS NOT NULL THEN
+        PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _only_after + 1;
+        IF FOUND THEN
+            RETURN 0;
+        END IF;
+    END IF;
+    ignored := "quorate".quorate_lock(_store, 'append');
+    SELECT head.xmin, format, epoch, txid, instance, timeline,
+        coalesce(last.slot, head.slot) AS slot, coalesce(last.chain, head.chain) AS chain,
+        coalesce(last.log_bytes, head.log_bytes) AS log_bytes,
+        coalesce(last.now_ms, head.now_ms) AS now_ms,
+        coalesce(last.clock_ms, head.clock_ms) AS clock_ms
+    INTO tail FROM "quorate".quorate_head head LEFT JOIN LATERAL (
+        SELECT * FROM "quorate".quorate_log
+        WHERE store = _store AND slot > head.slot ORDER BY slot DESC LIMIT 1
+    ) last ON true WHERE head.store = _store;
+    clock := "quorate".quorate_clock();
+    IF NOT FOUND OR tail.format > _format OR tail.epoch <> _epoch OR tail.slot <> _only_after
+        OR clock > _deadline_ms
+    THEN
+        RETURN 0;
+    END IF;
+    IF _new_epoch IS NULL
+        AND NOT "quorate".quorate_is_intact(tail.xmin, tail.txid, tail.instance, tail.timeline)
+    THEN
+        RETURN 0;
+    END IF;
+    tail.slot := tail.slot + 1;
+    tail.log_bytes := tail.log_bytes + length(_entry);
+    tail.now_ms := greatest(tail.now_ms, least(tail.now_ms + clock - tail.clock_ms, _now_max_ms));
+    tail.chain := ('x' || left(encode(
+        sha256(int8send(tail.chain) || int8send(tail.now_ms) || _entry), 'hex'
+    ), 16))::bit(64)::bigint;
+    INSERT INTO "quorate".quorate_log
+    VALUES (_store, tail.slot, tail.chain, tail.log_bytes, tail.now_ms, clock, _entry);
+    IF _new_epoch IS NULL THEN
+        ignored := set_config('synchronous_commit', 'off', true);
+    ELSE
+        ignored := "quorate".quorate_begin();
+        UPDATE "quorate".quorate_head
+        SET slot = tail.slot, chain = tail.chain, log_bytes = tail.log_bytes, now_ms = tail.now_ms,
+            clock_ms = clock, txid = txid_current(), instance = "quorate".quorate_instance(),
+            timeline = "quorate".quorate_timeline(), epoch = _new_epoch, previous_epoch = epoch,
+            epoch_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
+        WHERE store = _store;
+    END IF;
+    FOREACH channel IN ARRAY _channels LOOP
+        ignored := pg_notify(channel, tail.slot::text);
+    END LOOP;
+    -- To notify, the commit takes a lock that all databases of the server share.
+    ignored := set_config('lock_timeout', '100', true);
+    RETURN tail.slot;
+END $$;
+CREATE FUNCTION quorate.quorate_await_confirmation(_store text, _slot bigint, _chain bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    next_slot bigint;
+BEGIN
+    -- Since the client has read that slot, a pooler may have moved it to a server with another log.
+    PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _slot AND chain = _chain;
+    IF NOT FOUND THEN
+        RAISE 'the log has changed since it was read';
+    END IF;
+    FOR attempt IN 1..3 LOOP
+        FOR poll IN 1..25 LOOP
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM pg_sleep(poll / 1000.0);
+        END LOOP;
+        SELECT slot + 1 INTO next_slot FROM "quorate".quorate_head WHERE store = _store;
+        IF "quorate".quorate_await_flush(_store, next_slot) THEN
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM "quorate".quorate_begin();
+            UPDATE "quorate".quorate_head head SET txid = txid_current() WHERE store = _store
+                AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline);
+            EXIT WHEN NOT FOUND;
+            RETURN false;
+        END IF;
+    END LOOP;
+    RAISE lock_not_available USING MESSAGE = 'timed out waiting for the synchronous standby';
+END $$;
+CREATE FUNCTION quorate.quorate_await_flush(_store text, _slot bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    timeout text := current_setting('lock_timeout');
+    timeout_ms bigint := date_part('epoch', timeout::interval) * 1000;
+    flushed bigint;
+    seen bigint;
+    moved_ms bigint;
+    polls integer := 0;
+    ignored text;
+BEGIN
+    BEGIN
+        ignored := set_config('lock_timeout', (timeout_ms / 20)::text, true);
+        ignored := "quorate".quorate_lock(_store, 'flush');
+        ignored := set_config('lock_timeout', timeout, true);
+        RETURN true;
+    EXCEPTION WHEN lock_not_available THEN
+    END;
+    LOOP
+        SELECT slot INTO flushed FROM "quorate".quorate_head WHERE store = _store;
+        IF NOT FOUND OR flushed >= _slot THEN
+            RETURN false;
+        ELSIF pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+            RAISE INFO 'flushing';
+            RETURN true;
+        ELSIF flushed IS DISTINCT FROM seen THEN
+            seen := flushed;
+            moved_ms := "quorate".quorate_clock();
+        ELSIF abs("quorate".quorate_clock() - moved_ms) > 4.5 * timeout_ms THEN
+            RAISE lock_not_available USING MESSAGE = 'timed out waiting for another commit';
+        END IF;
+        polls := polls + 1;
+        IF polls % 25 = 0 THEN
+            RAISE INFO 'waiting for another commit';
+        END IF;
+        ignored := pg_sleep(0.02);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_begin() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    ignored text;
+BEGIN
+    IF current_setting('synchronous_commit') NOT IN ('on', 'remote_apply') THEN
+        ignored := set_config('synchronous_commit', 'on', true);
+    END IF;
+    -- Only a warning tells the client that the wait for a standby was cancelled.
+    IF current_setting('client_min_messages') = 'error' THEN
+        ignored := set_config('client_min_messages', 'warning', true);
+    END IF;
+END $$;
+CREATE FUNCTION quorate.quorate_clock() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT (date_part('epoch', clock_timestamp()) * 1000)::bigint
+$$;
+CREATE FUNCTION quorate.quorate_confirm(_store text, _slot bigint, _chain bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    ignored text := set_config('synchronous_commit', 'off', true);
+BEGIN
+    UPDATE "quorate".quorate_log SET is_confirmed = true
+    WHERE store = _store AND slot = _slot AND chain = _chain;
+END $$;
+CREATE FUNCTION quorate.quorate_create(_store text, _format integer, _grace_ms bigint, _epoch bigint, _now_ms bigint, _writer bigint, _parts integer) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    -- The lock keeps a late append to an earlier store of this name out of the new log.
+    PERFORM "quorate".quorate_begin(), "quorate".quorate_lock(_store, 'append');
+    INSERT INTO "quorate".quorate_head (
+        store, format, grace_ms, chain, now_ms, clock_ms, txid, instance, timeline, epoch,
+        snapshot_writer, snapshot_parts
+    ) SELECT
+        _store, _format, _grace_ms, _epoch, _now_ms, "quorate".quorate_clock(), txid_current(),
+        "quorate".quorate_instance(), "quorate".quorate_timeline(), _epoch, _writer, _parts
+    WHERE _parts = (
+        SELECT count(*) FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, 0, _writer)
+    ) ON CONFLICT (store) DO NOTHING;
+    IF NOT FOUND THEN
+        DELETE FROM "quorate".quorate_snapshot WHERE (store, slot, writer) = (_store, 0, _writer);
+        RETURN false;
+    END IF;
+    -- The rest of an earlier store whose head row was deleted.
+    DELETE FROM "quorate".quorate_log WHERE store = _store;
+    DELETE FROM "quorate".quorate_snapshot WHERE store = _store AND writer <> _writer;
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_flush(_store text, _delay_ms integer) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    awaited bigint;
+    flushed_chain bigint;
+    ignored text;
+BEGIN
+    SELECT slot INTO awaited FROM "quorate".quorate_log
+    WHERE store = _store AND slot > (SELECT slot FROM "quorate".quorate_head WHERE store = _store)
+    ORDER BY slot DESC LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF NOT pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+        IF NOT "quorate".quorate_await_flush(_store, awaited) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF _delay_ms > 0 THEN
+        PERFORM pg_sleep(_delay_ms / 1000.0) FROM "quorate".quorate_head
+        WHERE store = _store AND slot < awaited;
+    END IF;
+    ignored := "quorate".quorate_begin();
+    -- A moved log is left to the epoch change. This update would make it look intact, and
+    -- nobody would wait for the holders whose locks the failover has lost.
+    UPDATE "quorate".quorate_head head
+    SET (slot, chain, log_bytes, now_ms, clock_ms) = (
+            SELECT slot, chain, log_bytes, now_ms, clock_ms FROM "quorate".quorate_log
+            WHERE store = _store ORDER BY slot DESC LIMIT 1
+        ), txid = txid_current(), instance = "quorate".quorate_instance()
+    WHERE store = _store AND slot < awaited
+        AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline)
+    RETURNING chain INTO flushed_chain;
+    RETURN flushed_chain;
+END $$;
+CREATE FUNCTION quorate.quorate_instance() RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint::text || '/'
+        || rtrim(pg_relation_filepath('pg_catalog.pg_am'), '0123456789')
+$$;
+CREATE FUNCTION quorate.quorate_is_intact(_xmin xid, _txid bigint, _instance text, _timeline text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF _xmin::text::bigint <> _txid % 4294967296 THEN
+        RETURN false;
+    ELSIF _instance = "quorate".quorate_instance() THEN
+        RETURN true;
+    END IF;
+    RETURN coalesce(_timeline = "quorate".quorate_timeline(), false);
+END $$;
+CREATE FUNCTION quorate.quorate_listen(_added text[], _removed text[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    channel text;
+BEGIN
+    FOREACH channel IN ARRAY _removed LOOP
+        EXECUTE format('UNLISTEN %I', channel);
+    END LOOP;
+    FOREACH channel IN ARRAY _added LOOP
+        EXECUTE format('LISTEN %I', channel);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_lock(_store text, _purpose text) RETURNS void
+    LANGUAGE sql
+    AS $$
+    SELECT pg_advisory_xact_lock(hashtext('"quorate".' || _purpose), hashtext(_store))
+$$;
+CREATE FUNCTION quorate.quorate_publish(_store text, _slot bigint, _chain bigint, _writer bigint, _parts integer, _kept_ms bigint, _kept_bytes bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    head record;
+    covered_bytes bigint;
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true);
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    SELECT log_bytes INTO covered_bytes FROM "quorate".quorate_log
+    WHERE (store, slot, chain) = (_store, _slot, _chain);
+    IF covered_bytes IS NULL OR _slot <= head.snapshot_slot
+        OR NOT "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)
+        OR _parts <> (
+            SELECT count(*) FROM "quorate".quorate_snapshot
+            WHERE (store, slot, writer) = (_store, _slot, _writer)
+        )
+    THEN
+        DELETE FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, _slot, _writer);
+        RETURN false;
+    END IF;
+    UPDATE "quorate".quorate_head
+    SET snapshot_slot = _slot, snapshot_writer = _writer, snapshot_parts = _parts,
+        snapshot_log_bytes = covered_bytes, txid = txid_current()
+    WHERE store = _store;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot <= head.snapshot_slot
+        AND (now_ms <= head.now_ms - _kept_ms OR log_bytes <= head.log_bytes - _kept_bytes);
+    DELETE FROM "quorate".quorate_snapshot
+    WHERE store = _store AND slot <= _slot AND writer NOT IN (_writer, head.snapshot_writer);
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_read(_store text, _after bigint, _bytes_max bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    head record;
+    entries bytea;
+    confirmed boolean := true;
+BEGIN
+    IF pg_is_in_recovery() THEN
+        RAISE read_only_sql_transaction USING MESSAGE = 'the server is a standby';
+    END IF;
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF head.slot > _after THEN
+        SELECT string_agg(
+            int8send(chain) || int8send(now_ms) || int4send(length(entry)) || entry,
+            '' ORDER BY slot
+        ) INTO entries FROM "quorate".quorate_log
+        WHERE store = _store AND slot BETWEEN _after + 1 AND least(_after + 500, head.slot)
+            AND log_bytes < coalesce(_bytes_max, 1048576) + (
+                SELECT log_bytes FROM "quorate".quorate_log
+                WHERE store = _store AND slot = _after + 1
+            );
+    END IF;
+    IF length(entries) > _bytes_max THEN
+        RETURN '';
+    END IF;
+    IF head.slot > 0 AND current_setting('synchronous_standby_names') <> '' THEN
+        SELECT is_confirmed INTO confirmed FROM "quorate".quorate_log
+        WHERE store = _store AND slot = head.slot;
+    END IF;
+    RETURN convert_to('[' || concat_ws(',',
+        head.format, head.grace_ms, head.slot, head.chain, head.log_bytes, head.now_ms,
+        head.clock_ms, "quorate".quorate_clock(),
+        "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)::text,
+        head.epoch, head.previous_epoch, head.epoch_slot, head.grace_until_ms,
+        head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes,
+        confirmed::text
+    ) || ']', 'SQL_ASCII') || coalesce(entries, '');
+END $$;
+CREATE FUNCTION quorate.quorate_timeline() RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT system_identifier FROM pg_control_system()) || '/'
+        || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/'
+        || (SELECT oid FROM pg_database WHERE datname = current_database());
+EXCEPTION WHEN OTHERS THEN
+    RETURN NULL;
+END $$;
+CREATE FUNCTION quorate.quorate_try_write(_store text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM "quorate".quorate_begin();
+    LOCK TABLE "quorate".quorate_head, "quorate".quorate_log, "quorate".quorate_snapshot
+    IN ROW EXCLUSIVE MODE;
+    BEGIN -- the rollback releases this lock, so that appends do not wait for a slow commit
+        PERFORM "quorate".quorate_lock(_store, 'append');
+        RAISE raise_exception;
+    EXCEPTION WHEN raise_exception THEN
+    END;
+    PERFORM "quorate".quorate_lock(_store, 'flush');
+    PERFORM FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    INSERT INTO "quorate".quorate_log
+    SELECT _store, -1, 0, 0, 0, 0, string_agg(sha256(int4send(n)), '')
+    FROM generate_series(1, 1024) n;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot = -1;
+END $$;
+CREATE FUNCTION quorate.quorate_write_part(_store text, _slot bigint, _writer bigint, _part integer, _data bytea, _lock_timeout text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true),
+        set_config('lock_timeout', _lock_timeout, true);
+    INSERT INTO "quorate".quorate_snapshot VALUES (_store, _slot, _writer, _part, _data);
+END $$;
+CREATE TABLE quorate.quorate_head (
+    store text NOT NULL,
+    format integer NOT NULL,
+    grace_ms bigint NOT NULL,
+    slot bigint DEFAULT 0 NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint DEFAULT 0 NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    txid bigint NOT NULL,
+    instance text NOT NULL,
+    timeline text,
+    epoch bigint NOT NULL,
+    previous_epoch bigint DEFAULT 0 NOT NULL,
+    epoch_slot bigint DEFAULT 0 NOT NULL,
+    grace_until_ms bigint DEFAULT 0 NOT NULL,
+    snapshot_slot bigint DEFAULT 0 NOT NULL,
+    snapshot_writer bigint NOT NULL,
+    snapshot_parts integer NOT NULL,
+    snapshot_log_bytes bigint DEFAULT 0 NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_log (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    entry bytea NOT NULL,
+    is_confirmed boolean DEFAULT false NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_snapshot (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    writer bigint NOT NULL,
+    part integer NOT NULL,
+    data bytea NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+INSERT INTO quorate.quorate_head VALUES ('retired', 1, 20000, 6, -3321080601507889923, 377, 139, 1799573187774, 744, '1799573187393209/base/16384/', 'run 7729107982887973739/00000001/16384/1799573186559732', 930029817738007660, 930029817584325796, 2, 20033, 0, 1573124995558859424, 2, 0);
+INSERT INTO quorate.quorate_head VALUES ('default', 1, 20000, 198, -1854798452782088604, 35536, 3123, 1799573190953, 1161, '1799573187393209/base/16384/', 'run 7729107982887973739/00000001/16384/1799573186559732', 930029818407204066, 0, 0, 0, 120, 1761946584227536529, 5, 23000);
+INSERT INTO quorate.quorate_log VALUES ('retired', 1, 7088703942196599428, 78, 13, 1799573187648, '\x970093000400cf0ce821310ba294a4009196a177cf2b047c5d1529040b0101ce000318c79291049c01c4066265666f7265c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 2, -1105630737426006545, 97, 33, 1799573187668, '\x970193000400000090cf0ce8213114cb946c00', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 3, 4493574005918002882, 178, 98, 1799573187733, '\x970093000400d3f0a802b3c2f83defce148f51439196a177cf0d07efcaee9254e90101ce0003191d9291049c01c4056166746572c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 4, 4624811568237063942, 219, 102, 1799573187737, '\x970093000400cf3e5c61c01aabeec2ce28cac46e9196a177cf0d07efcaee9254e90303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 5, 8613673582200665182, 336, 131, 1799573187766, '\x970093000400cf402ea19e35e32f06ce28cac46e9196a177cf2d6e1aac35857ee30101ce0003193e929104950b9195c40e71756f726174652f6c6f636b732f030000c40e71756f726174652f6c6f636b7330919c01c40f71756f726174652f72657469726564c4000000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 6, -3321080601507889923, 377, 139, 1799573187774, '\x970093000400cf7789ea7c5e3cb45ece9e2c857e9196a177cf2d6e1aac35857ee30303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 1, 2552403298469612934, 71, 10, 1799573187840, '\x970093000400cf0ce821313caeb4e2009196a177cf1dffd5befc73c3980101ce000319889291049c01c40c66697273742f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 2, -6886802400409897779, 146, 16, 1799573187846, '\x970093000400cf236bf546d8d10d86cecba453189196a177cf1dffd5befc73c3980303ce0003198f919c01c40c66697273742f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 3, -2618269899148618286, 218, 19, 1799573187849, '\x970093000400d3a06d29b46542b4cdce4cf0febf9196a177cf1dffd5befc73c3980404ce00031993919c01c40a66697273742f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 4, 119604817346645528, 279, 22, 1799573187852, '\x970093000400d3dbaa09661f2615d2cef65a1d149196a177cf1dffd5befc73c3980505ce00031996919602c40a66697273742f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 5, 5931030407615443292, 407, 25, 1799573187855, '\x970093000400cf01a8ebf29b5f4e18cebc3a74ed9196a177cf1dffd5befc73c3980606ce0003199891950b9195c40c66697273742f636f6c6f75720000c405677265656ec0929c01c40b66697273742f656d707479c4000000c2c200c2c2c2009c01c40b66697273742f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 6, -2388536937440288881, 488, 27, 1799573187857, '\x970093000400cf524f40bb55f5715cce02bdc2489196a177cf1dffd5befc73c3980707ce0003199b919c01c40e66697273742f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 7, -8330435862418513383, 538, 29, 1799573187859, '\x970093000400d3deda364f76f8df8fce888195639196a177cf1dffd5befc73c3980808ce0003199d91940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 8, -2411414182011156222, 694, 43, 1799573187873, '\x970093000400d38c6458b83c5ea219ce888195639196a177cf1dffd5befc73c3980909ce000319a9919c01c41b71756f726174652f6c6f636b732f66697273742532306c6f636b2fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e383731323530342c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 9, -3862891137635590365, 969, 46, 1799573187876, '\x970093000400d3de88ef93e2e2c902cef9d667149196a177cf1dffd5befc73c3980a0ace000319ad91950b9195c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f303030303030303030303030303030370400cf0ce821313caeb4e4c0919c01c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f30303030303030303030303030303037c4667b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e383731323530342c227065726d697473223a312c2276616c7565223a226148523063446f764c325a70636e4e304f6a67774d44413d227dcf0ce821313caeb4e400c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 10, 1833708507303038667, 1130, 49, 1799573187879, '\x970093000400d3ca6440fa0f39df23ce524f16019196a177cf1dffd5befc73c3980b0bce000319b0919c01c42071756f726174652f6c6f636b732f666972737425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e383738313634382c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 11, 5563549345018655266, 1302, 51, 1799573187881, '\x970093000400cf1972a42c0768cecbcefe45444a9196a177cf1dffd5befc73c3980c0cce000319b3919c01c42471756f726174652f6c6f636b732f66697273742532307368617265642532306c6f636b2fc44a7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e38383037322c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 12, 7361334626597436791, 1491, 54, 1799573187884, '\x970093000400cf4d35b2a70031b222ce52613fa89196a177cf1dffd5befc73c3980d0dce000319b591950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a226669727374227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 13, -4618460286406793592, 1674, 57, 1799573187887, '\x970093000400cf6628b6d7431f7d77ce5f48a56b9196a177cf1dffd5befc73c3980e0ece000319b991950b90919c01c42471756f726174652f7374617475732f66697273742532306f7574626f782f6f7574626f78c44b7b2274797065223a226f7574626f78222c226e616d65223a226669727374206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 14, 6761401394777180274, 1870, 61, 1799573187891, '\x970093000400d3bfe7eed6d3796688ceb72035be9196a177cf1dffd5befc73c3980f0fce000319bc91950b90919c01c42871756f726174652f7374617475732f666972737425323064617461626173652f696e2d646f756274c4547b2274797065223a22696e2d646f756274222c226e616d65223a226669727374206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 15, 480642390480484814, 2012, 98, 1799573187928, '\x970093000400cf5dd552bebf864872ceae9ac19d9196a177cf3928bc7f36ad03a80101ce000319e19291049c01c44371756f726174652f6a6f62732f66697273742532306a6f622f776f726b6572732f613365313162396463376435313164302f366532666465623533663764646536372fc40d22636c69656e743a343933332200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 16, 4151562369195288663, 3409, 102, 1799573187932, '\x970093000400cf06ab95b5249579cecebb0bdb3c9196a177cf3928bc7f36ad03a80303ce000319e691950b9495c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430020000c095c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430020000c095c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430c5012f7b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c4d57b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363132352c2273747265616b5f7374617274223a313739393537333138372e393331363132357d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430c4f57b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c49e7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332387d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 17, -4341200412495283090, 3573, 106, 1799573187936, '\x970093000400cf399d4ffa96c3a857ce39dae2679196a177cf3928bc7f36ad03a80404ce000319ea919c01c41d71756f726174652f6c6f636b732f66697273742532307368617264732fc44b7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e3933353638352c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 18, -1661583851458723788, 3903, 111, 1799573187941, '\x970093000400d3c3c0f539ba707c6ece60d090a39196a177cf3928bc7f36ad03a80505ce000319ee91950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f737461746502000fc0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4b97b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332382c2261646d6974746564223a3930383233323234343533353331327d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 19, 1226442443350170801, 4276, 155, 1799573187985, '\x970093000400d3e8f0de4a61470034ce39601a9b9196a177cf3928bc7f36ad03a80606ce00031a1a929c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e393833333736352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236653266646562353366376464653637227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e393833353836332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236653266646562353366376464653637227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 20, -8202752849074044876, 5023, 163, 1799573187993, '\x970093000400cf110532e77d595cb1ce601fdde39196a177cf3928bc7f36ad03a80808ce00031a2292950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332382c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353331347d2c2261646d6974746564223a3930383233323234343533353331327d0000c2c200c2c2c20090cf0ce821313caeb4e2950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332382c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353331357d2c2261646d6974746564223a3930383233323234343533353331327d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 21, -7621974293184479818, 5354, 168, 1799573187998, '\x970093000400d38e29f7be6a9e4034ceee210c669196a177cf3928bc7f36ad03a80a0ace00031a2791950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f303030303030303030303030303031320400cf0ce821313caeb4eac0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f30303030303030303030303030303132c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e393833333736352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236653266646562353366376464653637222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4ea00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 52, 2793282185510557310, 11017, 388, 1799573188218, '\x970093000400cf339c16a66d1b3d36ce37c786b09196a177cf1dffd5befc73c3982525ce00031b03919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 22, 2503379469246879046, 6388, 174, 1799573188004, '\x970093000400d396394ec367947db6ce7ce0db489296a177cf3928bc7f36ad03a80b0bce00031a2c91950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020014c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f30c501107b226964223a226669727374207368617264732f7368617264732d322f302f323032372d30312d31305430393a32363a32372e3939355a222c227363686564756c6564223a22323032372d30312d31305430393a32363a32372e3939353038325a222c2273746172746564223a22323032372d30312d31305430393a32363a32372e3939353038325a222c22656e646564223a22323032372d30312d31305430393a32363a32372e3939353934325a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332382c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353331347d2c2261646d6974746564223a3930383233323234343533353331327d0000c2c200c2c2c20090cf0ce821313caeb4e296a177cf3928bc7f36ad03a80c0bce00031a2d91950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f303030303030303030303030303031330400cf0ce821313caeb4ebc0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f30303030303030303030303030303133c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138372e393833353836332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2236653266646562353366376464653637222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4eb00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 23, 8094759016472122803, 6838, 214, 1799573188044, '\x970093000400cf22bdca5d22775546ce1a07aa799196a177cf1dffd5befc73c3981010ce00031a5591950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502000fc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501367b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363132352c2273747265616b5f7374617274223a313739393537333138372e393331363132352c2272756e73223a5b7b227363686564756c6564223a313739393537333138382e302c2274726967676572223a226d616e75616c2d3161333030323730227d5d2c226c6173745f74726967676572223a226d616e75616c2d3161333030323730227d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 24, -6100604156039688758, 6991, 220, 1799573188050, '\x970093000400cf70565c70073615b3ce271d3ea19196a177cf3928bc7f36ad03a80d0dce00031a5b919c01c41a71756f726174652f6c6f636b732f66697273742532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138382e303438323730322c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 25, -7137227870153827120, 7613, 225, 1799573188055, '\x970093000400d3ab564cd7abfb8dcace11d4f4719196a177cf3928bc7f36ad03a80e0ece00031a6191950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020018c0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501e27b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363132352c2273747265616b5f7374617274223a313739393537333138372e393331363132352c2272756e73223a5b7b227363686564756c6564223a313739393537333138382e302c2274726967676572223a226d616e75616c2d3161333030323730222c2273746172746564223a313739393537333138382e303534323539352c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383233323234343533353332312c22776f726b6572223a22636c69656e743a34393333222c2273746172746564223a313739393537333138382e303534323539357d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3161333030323730222c226f776e6572223a2236653266646562353366376464653637222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 26, 1520444403913029988, 8378, 231, 1799573188061, '\x970093000400d39cf3791116769cd0ceca6306719196a177cf3928bc7f36ad03a80f0fce00031a6691950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001ac0929c01c41a71756f726174652f72756e732f66697273742532306a6f622f30c4ee7b226964223a226669727374206a6f622f323032372d30312d31305430393a32363a32385a2f6d616e75616c2d3161333030323730222c227363686564756c6564223a22323032372d30312d31305430393a32363a32385a222c2273746172746564223a22323032372d30312d31305430393a32363a32382e3035343236305a222c22656e646564223a22323032372d30312d31305430393a32363a32382e3035383137385a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c5015a7b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363132352c2273747265616b5f7374617274223a313739393537333138372e393331363132352c226c6173745f74726967676572223a226d616e75616c2d3161333030323730222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333138382e302c226f776e6572223a2236653266646562353366376464653637222c226c6173745f656e646564223a313739393537333138382e303538313738327d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 27, 8820125388380841761, 8433, 234, 1799573188064, '\x970093000400cf1519b42133f77964ce464f42429196a177cf3928bc7f36ad03a81010ce00031a69919327cf0ce821313caeb4ecc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 28, 8304318576770927093, 8532, 336, 1799573188166, '\x970093000400cf7a67614f48d82721ce7ee3f5f89296a177cf3928bc7f36ad03a81111ce00031acf919327cf0ce821313caeb4e8c296a177cf3928bc7f36ad03a81211ce00031acf929327cf0ce821313caeb4eac29327cf0ce821313caeb4ebc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 29, 4880141160993008030, 8587, 339, 1799573188169, '\x970093000400cf733eddbf561bc9f5ce666fb80b9196a177cf3928bc7f36ad03a81411ce00031ad1919327cf0ce821313caeb4e9c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 30, 2609219101089093992, 9313, 343, 1799573188173, '\x970093000400cf43b9be87a2c0299ece9535dcf89196a177cf3928bc7f36ad03a81515ce00031ad691950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020016c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f31c501107b226964223a226669727374207368617264732f7368617264732d322f312f323032372d30312d31305430393a32363a32382e3030315a222c227363686564756c6564223a22323032372d30312d31305430393a32363a32382e3030313137345a222c2273746172746564223a22323032372d30312d31305430393a32363a32382e3030313137345a222c22656e646564223a22323032372d30312d31305430393a32363a32382e3030323138325a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363332382c2273747265616b5f7374617274223a313739393537333138372e393331363332382c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353331347d2c2261646d6974746564223a3930383233323234343533353331327d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 31, -4389540412527067294, 9354, 345, 1799573188175, '\x970093000400cf2435cef2bd945968ce53e014b79196a177cf3928bc7f36ad03a81616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 32, 5998192308516696317, 9857, 350, 1799573188180, '\x970093000400d3c3153840681a3f62ce53e014b79196a177cf1dffd5befc73c3981111ce00031add91950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001bc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c5016b7b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138372e393331363132352c2273747265616b5f7374617274223a313739393537333138372e393331363132352c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3161333030323730222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333138382e302c226f776e6572223a2236653266646562353366376464653637222c226c6173745f656e646564223a313739393537333138382e303538313738327d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 33, 3859461931923284603, 9915, 353, 1799573188183, '\x970093000400cf533ddc1ff39e30fdce37c786b09196a177cf1dffd5befc73c3981212ce00031ae0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 34, -5033655755380609015, 9973, 355, 1799573188185, '\x970093000400cf358f902dc46e227bce37c786b09196a177cf1dffd5befc73c3981313ce00031ae2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 35, -7929224973873857893, 10031, 357, 1799573188187, '\x970093000400d3ba24dcc28af03009ce37c786b09196a177cf1dffd5befc73c3981414ce00031ae4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 36, -6985807897904201851, 10089, 359, 1799573188189, '\x970093000400d391f5bbe5a817ba9bce37c786b09196a177cf1dffd5befc73c3981515ce00031ae6919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 37, -5552415554140804841, 10147, 361, 1799573188191, '\x970093000400d39f0d6cbab04d3f85ce37c786b09196a177cf1dffd5befc73c3981616ce00031ae8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 38, 3514121867998112854, 10205, 363, 1799573188193, '\x970093000400d3b2f1db78b2156917ce37c786b09196a177cf1dffd5befc73c3981717ce00031aea919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 39, -1444631086464668458, 10263, 365, 1799573188195, '\x970093000400cf30c4ab386775ac56ce37c786b09196a177cf1dffd5befc73c3981818ce00031aec919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 40, -7351585439961740446, 10321, 367, 1799573188197, '\x970093000400d3ebf3a3ae4bc96cd6ce37c786b09196a177cf1dffd5befc73c3981919ce00031aee919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 41, -7867027233505166074, 10379, 368, 1799573188198, '\x970093000400d399f9ebfe23258b62ce37c786b09196a177cf1dffd5befc73c3981a1ace00031af0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 42, -2265423076267859663, 10437, 370, 1799573188200, '\x970093000400d392d2b4699499bd06ce37c786b09196a177cf1dffd5befc73c3981b1bce00031af2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 43, -5134083883207515025, 10495, 372, 1799573188202, '\x970093000400d3e08f99b70114e131ce37c786b09196a177cf1dffd5befc73c3981c1cce00031af4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 44, -5088444855774545747, 10553, 374, 1799573188204, '\x970093000400d3b8c011e8e65ba46fce37c786b09196a177cf1dffd5befc73c3981d1dce00031af5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 45, -3343684074968503440, 10611, 376, 1799573188206, '\x970093000400d3b962365d0864f8adce37c786b09196a177cf1dffd5befc73c3981e1ece00031af7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 46, -310838851232759578, 10669, 378, 1799573188208, '\x970093000400d3d198d90ca65f2b70ce37c786b09196a177cf1dffd5befc73c3981f1fce00031af9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 47, -8206343517432286583, 10727, 379, 1799573188209, '\x970093000400d3fbafadb631e180e6ce37c786b09196a177cf1dffd5befc73c3982020ce00031afb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 48, -2175207347862852643, 10785, 381, 1799573188211, '\x970093000400d38e1d360cca9e7289ce37c786b09196a177cf1dffd5befc73c3982121ce00031afd919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 49, -6991849678462068408, 10843, 383, 1799573188213, '\x970093000400d3e1d01c711dd0abddce37c786b09196a177cf1dffd5befc73c3982222ce00031afe919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 50, -7091934474817034637, 10901, 384, 1799573188214, '\x970093000400d39ef7f5c30856d948ce37c786b09196a177cf1dffd5befc73c3982323ce00031b00919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 51, 3718872296352070966, 10959, 386, 1799573188216, '\x970093000400d39d94632b7a2f2673ce37c786b09196a177cf1dffd5befc73c3982424ce00031b02919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 53, 1990412836519850823, 11075, 389, 1799573188219, '\x970093000400cf26c3bb5928c8967ece37c786b09196a177cf1dffd5befc73c3982626ce00031b05919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 54, -7840928215707657431, 11133, 391, 1799573188221, '\x970093000400cf1b9f5deddd24b347ce37c786b09196a177cf1dffd5befc73c3982727ce00031b07919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 55, 2388749161487354814, 11191, 393, 1799573188223, '\x970093000400d3932f6d54b1685b29ce37c786b09196a177cf1dffd5befc73c3982828ce00031b08919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 56, 2567007438216723901, 11249, 394, 1799573188224, '\x970093000400cf21268ab4cbf74bbece37c786b09196a177cf1dffd5befc73c3982929ce00031b0a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 57, 2000649502310454921, 11307, 396, 1799573188226, '\x970093000400cf239fd7aa1ab17dbdce37c786b09196a177cf1dffd5befc73c3982a2ace00031b0c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 58, 5166924700223146279, 11365, 398, 1799573188228, '\x970093000400cf1bc3bc1f5946d689ce37c786b09196a177cf1dffd5befc73c3982b2bce00031b0d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 59, -799252594727809637, 11423, 400, 1799573188230, '\x970093000400cf47b49aa3a9fe0927ce37c786b09196a177cf1dffd5befc73c3982c2cce00031b0f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 60, 3576693919277432352, 11481, 402, 1799573188232, '\x970093000400d3f4e87bffed708d9bce37c786b09196a177cf1dffd5befc73c3982d2dce00031b11919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 61, 1362650232177281422, 11539, 404, 1799573188234, '\x970093000400cf31a2f82b60d4be20ce37c786b09196a177cf1dffd5befc73c3982e2ece00031b13919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 62, 8451592688423246768, 11597, 405, 1799573188235, '\x970093000400cf12e91b2aa207c98ece37c786b09196a177cf1dffd5befc73c3982f2fce00031b15919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 63, 4842373168607997207, 11655, 407, 1799573188237, '\x970093000400cf754a16c58bc19bb0ce37c786b09196a177cf1dffd5befc73c3983030ce00031b17919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 64, -5467013953067307576, 11713, 409, 1799573188239, '\x970093000400cf433390bda8c32d17ce37c786b09196a177cf1dffd5befc73c3983131ce00031b19919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 65, -3468391169384793505, 11771, 411, 1799573188241, '\x970093000400d3b42143c67151adc8ce37c786b09196a177cf1dffd5befc73c3983232ce00031b1b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 66, -5257304639194800096, 11829, 416, 1799573188246, '\x970093000400d3cfddcc9b96b7ba5fce37c786b09196a177cf1dffd5befc73c3983333ce00031b1d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 67, -8609785370885365435, 11887, 418, 1799573188248, '\x970093000400d3b70a4d48f8c7e020ce37c786b09196a177cf1dffd5befc73c3983434ce00031b22919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 68, 1597212194485565681, 11945, 420, 1799573188250, '\x970093000400d38883e5d26005e145ce37c786b09196a177cf1dffd5befc73c3983535ce00031b24919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 69, -8353855153735735087, 12003, 422, 1799573188252, '\x970093000400cf162a70074b3bf8f1ce37c786b09196a177cf1dffd5befc73c3983636ce00031b26919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 70, 1765232079900709393, 12061, 424, 1799573188254, '\x970093000400d38c1124ff9083e8d1ce37c786b09196a177cf1dffd5befc73c3983737ce00031b28919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 71, -2222056621110319266, 12119, 426, 1799573188256, '\x970093000400cf187f5d395c9b1211ce37c786b09196a177cf1dffd5befc73c3983838ce00031b2a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 72, 2156251147305371667, 12177, 428, 1799573188258, '\x970093000400d3e129ab46abea275ece37c786b09196a177cf1dffd5befc73c3983939ce00031b2b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 73, 5513015240135173285, 12235, 430, 1799573188260, '\x970093000400cf1dec8afe81aa4813ce37c786b09196a177cf1dffd5befc73c3983a3ace00031b2d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 74, -1591227031856050567, 12293, 431, 1799573188261, '\x970093000400cf4c822a26d59264a5ce37c786b09196a177cf1dffd5befc73c3983b3bce00031b2f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 75, -3381275336371884955, 12351, 433, 1799573188263, '\x970093000400d3e9ead371f9388e79ce37c786b09196a177cf1dffd5befc73c3983c3cce00031b31919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 76, -6385052169712753830, 12409, 435, 1799573188265, '\x970093000400d3d1134bff0fc3ac65ce37c786b09196a177cf1dffd5befc73c3983d3dce00031b32919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 77, 7583872746117167137, 12467, 436, 1799573188266, '\x970093000400d3a763bce18fef235ace37c786b09196a177cf1dffd5befc73c3983e3ece00031b34919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 78, -3958595368472682792, 12525, 438, 1799573188268, '\x970093000400cf693f5414de147821ce37c786b09196a177cf1dffd5befc73c3983f3fce00031b35919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 79, -2618787254540635267, 12583, 439, 1799573188269, '\x970093000400d3c9103e7c64added8ce37c786b09196a177cf1dffd5befc73c3984040ce00031b37919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 80, -9115443859748515659, 12641, 441, 1799573188271, '\x970093000400d3dba832ddeec8f37dce37c786b09196a177cf1dffd5befc73c3984141ce00031b38919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 81, 3101817827405627974, 12699, 442, 1799573188272, '\x970093000400d3817f701af1ac90b5ce37c786b09196a177cf1dffd5befc73c3984242ce00031b3a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 82, -6050931336039314866, 12757, 443, 1799573188273, '\x970093000400cf2b0bdee1407c8246ce37c786b09196a177cf1dffd5befc73c3984343ce00031b3b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 83, -1169747282688860249, 12831, 1447, 1799573189277, '\x970093000400d3ac06c6025318ca4ece37c786b09196a177cf1dffd5befc73c3984444ce00031f26919c01c40d7365636f6e642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 84, 7342401021337099776, 12907, 1450, 1799573189280, '\x970093000400d3efc4390b425a1fa7ce1491297d9196a177cf1dffd5befc73c3984545ce00031f29919c01c40d7365636f6e642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 85, -2510931093296413192, 12980, 1452, 1799573189282, '\x970093000400cf65e572d3c3435e00ce77a6c4ed9196a177cf1dffd5befc73c3984646ce00031f2b919c01c40b7365636f6e642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 86, -3275085043301303841, 13042, 1454, 1799573189284, '\x970093000400d3dd276179609585f8ce9223ce989196a177cf1dffd5befc73c3984747ce00031f2d919602c40b7365636f6e642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 87, -4218124109802749762, 13173, 1456, 1799573189286, '\x970093000400d3d28c8f8158d4b9dfceac7634c69196a177cf1dffd5befc73c3984848ce00031f3091950b9195c40d7365636f6e642f636f6c6f75720000c405677265656ec0929c01c40c7365636f6e642f656d707479c4000000c2c200c2c2c2009c01c40c7365636f6e642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 88, 2778772769382124965, 13255, 1459, 1799573189289, '\x970093000400d3c576367880b240bece090fef869196a177cf1dffd5befc73c3984949ce00031f32919c01c40f7365636f6e642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 89, 5844938986117951265, 13305, 1461, 1799573189291, '\x970093000400cf26902f1c768ccda5ce9686a1339196a177cf1dffd5befc73c3984a4ace00031f3491940ec0cd138ec00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 90, -8621531418854113407, 13462, 1463, 1799573189293, '\x970093000400cf511d650a41646f21ce9686a1339196a177cf1dffd5befc73c3984b4bce00031f36919c01c41c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e323932343335362c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 91, 3500420242471741504, 13739, 1465, 1799573189295, '\x970093000400d3885a2ada7754bf81ce7d8a0ded9196a177cf1dffd5befc73c3984c4cce00031f3891950b9195c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f303030303030303030303030303032390400cf0ce821313caeb4eec0919c01c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f30303030303030303030303030303239c4667b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e323932343335362c227065726d697473223a312c2276616c7565223a226148523063446f764c334e6c593239755a446f344d444177227dcf0ce821313caeb4ee00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 92, 3877926146595266638, 13901, 1467, 1799573189297, '\x970093000400cf3093fdaa1d1d6840ce75d66f1e9196a177cf1dffd5befc73c3984d4dce00031f3b919c01c42171756f726174652f6c6f636b732f7365636f6e6425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e323936373032392c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 93, -4412272595541520550, 14076, 1469, 1799573189299, '\x970093000400cf35d12948c102a04ecee6673e9d9196a177cf1dffd5befc73c3984e4ece00031f3d919c01c42571756f726174652f6c6f636b732f7365636f6e642532307368617265642532306c6f636b2fc44c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e323938383231342c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 94, -738713298780654479, 14266, 1472, 1799573189302, '\x970093000400d3c2c475739a8e8f5acee423e86d9196a177cf1dffd5befc73c3984f4fce00031f3f91950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4117b226e616d65223a227365636f6e64227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 95, -6756530962630445933, 14451, 1475, 1799573189305, '\x970093000400d3f5bf902b2b527471ce59c0400b9196a177cf1dffd5befc73c3985050ce00031f4291950b90919c01c42571756f726174652f7374617475732f7365636f6e642532306f7574626f782f6f7574626f78c44c7b2274797065223a226f7574626f78222c226e616d65223a227365636f6e64206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 96, -4069209078333862558, 14649, 1478, 1799573189308, '\x970093000400d3a23bfae31a7bf493ce0483991f9196a177cf1dffd5befc73c3985151ce00031f4591950b90919c01c42971756f726174652f7374617475732f7365636f6e6425323064617461626173652f696e2d646f756274c4557b2274797065223a22696e2d646f756274222c226e616d65223a227365636f6e64206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 97, 7859198991902820780, 14792, 1487, 1799573189317, '\x970093000400d3c78743e7211d8d62ce0e7ad1899196a177cf1b7c7303d0e14cd30101ce00031f4e9291049c01c44471756f726174652f6a6f62732f7365636f6e642532306a6f622f776f726b6572732f306337383830663962396234356166612f613533323362366664343633666131342fc40d22636c69656e743a343933332200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 163, -3762890439792054085, 25502, 1819, 1799573189649, '\x970093000400cf672a038373704b67cedbb406e79196a177cf1dffd5befc73c398cc83cc83ce0003209b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 164, -4399570637644982054, 25562, 1821, 1799573189651, '\x970093000400d3cbc78714e77b30bbcedbb406e79196a177cf1dffd5befc73c398cc84cc84ce0003209c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 165, -1293182806191329312, 25622, 1822, 1799573189652, '\x970093000400d3c2f195d0a2ee98dacedbb406e79196a177cf1dffd5befc73c398cc85cc85ce0003209d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 166, 3308981169042891705, 25697, 2827, 1799573190657, '\x970093000400d3ee0db116df52afe0cedbb406e79196a177cf1dffd5befc73c398cc86cc86ce00032489919c01c40c74686972642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 98, 3495995676483729373, 16201, 1493, 1799573189323, '\x970093000400cf6d117bd7e379c9accefaa3c6cd9196a177cf1b7c7303d0e14cd30303ce00031f5491950b9495c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661020000c095c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020000c095c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661020000c095c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020000c0949c01c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661c501307b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c4d67b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383136372c2273747265616b5f7374617274223a313739393537333138392e333231383136377d0000c2c200c2c2c2009c01c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661c4f67b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c49f7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334387d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 99, -1842506759133591164, 16367, 1497, 1799573189327, '\x970093000400cf3084458b911d37ddce40b1c19e9196a177cf1b7c7303d0e14cd30404ce00031f58919c01c41e71756f726174652f6c6f636b732f7365636f6e642532307368617264732fc44c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e333235393035332c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 100, -4022942226728586372, 16700, 1501, 1799573189331, '\x970093000400d3e66e19dd55960984ce84cfbf7f9196a177cf1b7c7303d0e14cd30505ce00031f5c91950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020031c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4ba7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334382c2261646d6974746564223a3930383233323234343533353334367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 101, -2544115289612122568, 17075, 1540, 1799573189370, '\x970093000400d3c82ba35bf7ec737ccee04f0b7f9196a177cf1b7c7303d0e14cd30606ce00031f84929c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e333639353635352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2261353332336236666434363366613134227d7d00cd2710c2c300c2c2c2009c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e333639363836382c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2261353332336236666434363366613134227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 102, -6364701597226732825, 17828, 1546, 1799573189376, '\x970093000400d3dcb17c9f97078638ce27d107279196a177cf1b7c7303d0e14cd30808ce00031f8a92950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4fb7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334382c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353334387d2c2261646d6974746564223a3930383233323234343533353334367d0000c2c200c2c2c20090cf0ce821313caeb4e2950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4fb7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334382c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353334397d2c2261646d6974746564223a3930383233323234343533353334367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 103, -8702264414289805264, 18161, 1550, 1799573189380, '\x970093000400d3a7ac099e73f072e7ce5854d6be9196a177cf1b7c7303d0e14cd30a0ace00031f8d91950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f303030303030303030303030303033340400cf0ce821313caeb4f4c0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f30303030303030303030303030303334c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e333639353635352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2261353332336236666434363366613134222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4f400c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 104, 6414996834480822346, 18494, 1552, 1799573189382, '\x970093000400d3873b589f2cbbc030ce0f8f33879196a177cf1b7c7303d0e14cd30b0ace00031f8f91950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f303030303030303030303030303033350400cf0ce821313caeb4f5c0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f30303030303030303030303030303335c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e333639363836382c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2261353332336236666434363366613134222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4f500c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 105, 2049809968359550590, 19225, 1553, 1799573189383, '\x970093000400cf5906a5a2027c184aceec1da2139196a177cf1b7c7303d0e14cd30c0bce00031f9091950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020036c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f30c501117b226964223a227365636f6e64207368617264732f7368617264732d322f302f323032372d30312d31305430393a32363a32392e3337385a222c227363686564756c6564223a22323032372d30312d31305430393a32363a32392e3337383037395a222c2273746172746564223a22323032372d30312d31305430393a32363a32392e3337383037395a222c22656e646564223a22323032372d30312d31305430393a32363a32392e3337383537385a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501087b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334382c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353334387d2c2261646d6974746564223a3930383233323234343533353334367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 106, -7175616191322645399, 19678, 1602, 1799573189432, '\x970093000400cf1c72634e4d202e7ece64dc5dac9196a177cf1dffd5befc73c3985252ce00031fc291950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020031c0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501377b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383136372c2273747265616b5f7374617274223a313739393537333138392e333231383136372c2272756e73223a5b7b227363686564756c6564223a313739393537333138392e302c2274726967676572223a226d616e75616c2d3665373061313961227d5d2c226c6173745f74726967676572223a226d616e75616c2d3665373061313961227d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 107, -4832228875350327983, 19832, 1606, 1799573189436, '\x970093000400d39c6b17178fac1c69cea08b902d9196a177cf1b7c7303d0e14cd30d0dce00031fc6919c01c41b71756f726174652f6c6f636b732f7365636f6e642532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333138392e343335363539322c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 108, 633749930275590262, 20455, 1611, 1799573189441, '\x970093000400d3bcf07970ab5bbd51cef8031a229196a177cf1b7c7303d0e14cd30e0ece00031fcb91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003ac0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501e17b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383136372c2273747265616b5f7374617274223a313739393537333138392e333231383136372c2272756e73223a5b7b227363686564756c6564223a313739393537333138392e302c2274726967676572223a226d616e75616c2d3665373061313961222c2273746172746564223a313739393537333138392e3434303436392c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383233323234343533353335352c22776f726b6572223a22636c69656e743a34393333222c2273746172746564223a313739393537333138392e3434303436397d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3665373061313961222c226f776e6572223a2261353332336236666434363366613134222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 109, 1577788290783177526, 21224, 1617, 1799573189447, '\x970093000400cf08cb88342e815076ce6a35d7719196a177cf1b7c7303d0e14cd30f0fce00031fd091950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003cc0929c01c41b71756f726174652f72756e732f7365636f6e642532306a6f622f30c4ef7b226964223a227365636f6e64206a6f622f323032372d30312d31305430393a32363a32395a2f6d616e75616c2d3665373061313961222c227363686564756c6564223a22323032372d30312d31305430393a32363a32395a222c2273746172746564223a22323032372d30312d31305430393a32363a32392e3434303436395a222c22656e646564223a22323032372d30312d31305430393a32363a32392e3434343130345a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c5015a7b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383136372c2273747265616b5f7374617274223a313739393537333138392e333231383136372c226c6173745f74726967676572223a226d616e75616c2d3665373061313961222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333138392e302c226f776e6572223a2261353332336236666434363366613134222c226c6173745f656e646564223a313739393537333138392e3434343130347d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 110, -4000024726020506037, 21279, 1620, 1799573189450, '\x970093000400cf15e56e174ae6eb36ce8694d00c9196a177cf1b7c7303d0e14cd31010ce00031fd3919327cf0ce821313caeb4f6c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 111, -2858462397333673674, 21378, 1726, 1799573189556, '\x970093000400d3c87d0eb468c4be4bcea508e7a39296a177cf1b7c7303d0e14cd31111ce0003203c919327cf0ce821313caeb4f2c296a177cf1b7c7303d0e14cd31211ce0003203d929327cf0ce821313caeb4f4c29327cf0ce821313caeb4f5c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 112, 6385215947382725588, 21433, 1729, 1799573189559, '\x970093000400d3d854b3982b1d6936ce6518454d9196a177cf1b7c7303d0e14cd31411ce0003203f919327cf0ce821313caeb4f3c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 167, 2029850630217832365, 25774, 2830, 1799573190660, '\x970093000400cf2debdcd76d4223b9cefaa81bbb9196a177cf1dffd5befc73c398cc87cc87ce0003248d919c01c40c74686972642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 113, 1827165884216046285, 22164, 1732, 1799573189562, '\x970093000400cf589cd812e5e81bd4cee40fe9009196a177cf1b7c7303d0e14cd31515ce0003204491950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020039c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f31c501117b226964223a227365636f6e64207368617264732f7368617264732d322f312f323032372d30312d31305430393a32363a32392e3338305a222c227363686564756c6564223a22323032372d30312d31305430393a32363a32392e3338303135375a222c2273746172746564223a22323032372d30312d31305430393a32363a32392e3338303135375a222c22656e646564223a22323032372d30312d31305430393a32363a32392e3338303434385a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501087b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383334382c2273747265616b5f7374617274223a313739393537333138392e333231383334382c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353334387d2c2261646d6974746564223a3930383233323234343533353334367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 114, 721550066402586503, 22205, 1736, 1799573189566, '\x970093000400cf195b65b0e268f2cdceec6f1f179196a177cf1b7c7303d0e14cd31616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 115, -7875516064555202667, 22710, 1739, 1799573189569, '\x970093000400cf0a0375f66395ef87ceec6f1f179196a177cf1dffd5befc73c3985353ce0003204a91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003dc0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c5016b7b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333138392e333231383136372c2273747265616b5f7374617274223a313739393537333138392e333231383136372c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3665373061313961222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333138392e302c226f776e6572223a2261353332336236666434363366613134222c226c6173745f656e646564223a313739393537333138392e3434343130347d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 116, 5275120081775325708, 22768, 1742, 1799573189572, '\x970093000400d392b48bdd954e0795cedbb406e79196a177cf1dffd5befc73c3985454ce0003204d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 117, 4530315232903962945, 22826, 1744, 1799573189574, '\x970093000400cf4934fdc3fdbf720ccedbb406e79196a177cf1dffd5befc73c3985555ce0003204f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 118, -2970794798795277543, 22884, 1746, 1799573189576, '\x970093000400cf3edee9b3a1c82141cedbb406e79196a177cf1dffd5befc73c3985656ce00032051919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 119, 8612145735773826027, 22942, 1748, 1799573189578, '\x970093000400d3d6c59dded53abb19cedbb406e79196a177cf1dffd5befc73c3985757ce00032053919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 120, 5614788960958789552, 23000, 1749, 1799573189579, '\x970093000400cf77847ceae6b1abebcedbb406e79196a177cf1dffd5befc73c3985858ce00032054919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 121, 6467849656578103202, 23058, 1751, 1799573189581, '\x970093000400cf4debbccfc2bbb7b0cedbb406e79196a177cf1dffd5befc73c3985959ce00032056919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 122, 452032972175265895, 23116, 1753, 1799573189583, '\x970093000400cf59c26afe98f857a2cedbb406e79196a177cf1dffd5befc73c3985a5ace00032058919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 123, -7336042175916278341, 23174, 1755, 1799573189585, '\x970093000400cf0645f197dd455067cedbb406e79196a177cf1dffd5befc73c3985b5bce0003205a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 124, -5600978897721810012, 23232, 1757, 1799573189587, '\x970093000400d39a3124824f39fdbbcedbb406e79196a177cf1dffd5befc73c3985c5cce0003205d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 125, -2508187419122608934, 23290, 1761, 1799573189591, '\x970093000400d3b245535e26d523a4cedbb406e79196a177cf1dffd5befc73c3985d5dce0003205e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 126, -1738690088468074650, 23348, 1762, 1799573189592, '\x970093000400d3dd3120d4cd17d4dacedbb406e79196a177cf1dffd5befc73c3985e5ece00032062919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 127, 2271226126928884048, 23406, 1764, 1799573189594, '\x970093000400d3e7deee93965e2f66cedbb406e79196a177cf1dffd5befc73c3985f5fce00032063919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 128, -2764740381532651559, 23464, 1766, 1799573189596, '\x970093000400cf1f850421042eb150cedbb406e79196a177cf1dffd5befc73c3986060ce00032065919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 129, 2322831690256192140, 23522, 1767, 1799573189597, '\x970093000400d3d9a1ab456e917fd9cedbb406e79196a177cf1dffd5befc73c3986161ce00032067919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 130, 2578303884583354392, 23580, 1769, 1799573189599, '\x970093000400cf203c5b1d8abd928ccedbb406e79196a177cf1dffd5befc73c3986262ce00032068919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 131, 6446080172640010197, 23638, 1771, 1799573189601, '\x970093000400cf23c7f9b8fb99c018cedbb406e79196a177cf1dffd5befc73c3986363ce0003206a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 132, 577977966111035501, 23696, 1772, 1799573189602, '\x970093000400cf597513c3a3e57fd5cedbb406e79196a177cf1dffd5befc73c3986464ce0003206b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 133, -896356216039047807, 23754, 1774, 1799573189604, '\x970093000400cf080563e5de0d106dcedbb406e79196a177cf1dffd5befc73c3986565ce0003206d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 134, -8836052298114421492, 23812, 1775, 1799573189605, '\x970093000400d3f38f80c546c77d81cedbb406e79196a177cf1dffd5befc73c3986666ce0003206e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 135, 1294886309161811310, 23870, 1777, 1799573189607, '\x970093000400d385600940121dad0ccedbb406e79196a177cf1dffd5befc73c3986767ce00032070919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 136, -164121155292747556, 23928, 1779, 1799573189609, '\x970093000400cf11f85c3cd21b3d6ecedbb406e79196a177cf1dffd5befc73c3986868ce00032072919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 137, -3231414514463071238, 23986, 1780, 1799573189610, '\x970093000400d3fdb8ecadc6a628dccedbb406e79196a177cf1dffd5befc73c3986969ce00032073919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 138, -327388870152693159, 24044, 1782, 1799573189612, '\x970093000400d3d327b59eaf6323facedbb406e79196a177cf1dffd5befc73c3986a6ace00032075919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 139, 5263703709088735592, 24102, 1783, 1799573189613, '\x970093000400d3fb74e18ea321da59cedbb406e79196a177cf1dffd5befc73c3986b6bce00032076919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 140, 7272845487033296508, 24160, 1785, 1799573189615, '\x970093000400cf490c6ea29723e168cedbb406e79196a177cf1dffd5befc73c3986c6cce00032078919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 141, 6484000083886632607, 24218, 1786, 1799573189616, '\x970093000400cf64ee566ff0ec267ccedbb406e79196a177cf1dffd5befc73c3986d6dce00032079919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 142, -2604338905083593726, 24276, 1788, 1799573189618, '\x970093000400cf59fbcbb8fbaa6e9fcedbb406e79196a177cf1dffd5befc73c3986e6ece0003207b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 143, -6414649547517555618, 24334, 1789, 1799573189619, '\x970093000400d3dbdb87906fc33c02cedbb406e79196a177cf1dffd5befc73c3986f6fce0003207c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 144, -5135445873699371887, 24392, 1791, 1799573189621, '\x970093000400d3a6fa963909988c5ecedbb406e79196a177cf1dffd5befc73c3987070ce0003207e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 145, -7277171556985224030, 24450, 1792, 1799573189622, '\x970093000400d3b8bb3b2fc6e74491cedbb406e79196a177cf1dffd5befc73c3987171ce0003207f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 146, 5564406316643339043, 24508, 1794, 1799573189624, '\x970093000400d39b024b066851c4a2cedbb406e79196a177cf1dffd5befc73c3987272ce00032081919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 147, -1766536509444377045, 24566, 1795, 1799573189625, '\x970093000400cf4d38be1041774b23cedbb406e79196a177cf1dffd5befc73c3987373ce00032083919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 148, 5236519262011856520, 24624, 1797, 1799573189627, '\x970093000400d3e77c006777cf362bcedbb406e79196a177cf1dffd5befc73c3987474ce00032084919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 149, 4224424789403128671, 24682, 1798, 1799573189628, '\x970093000400cf48abda8647b51688cedbb406e79196a177cf1dffd5befc73c3987575ce00032086919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 150, -6693284810994309569, 24740, 1800, 1799573189630, '\x970093000400cf3aa02bf6c8ba535fcedbb406e79196a177cf1dffd5befc73c3987676ce00032087919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 151, -5285175625577368553, 24798, 1802, 1799573189632, '\x970093000400d3a31caced4c2aa63fcedbb406e79196a177cf1dffd5befc73c3987777ce00032089919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 152, -9198552131553856573, 24856, 1803, 1799573189633, '\x970093000400d3b6a748c545e87417cedbb406e79196a177cf1dffd5befc73c3987878ce0003208a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 153, -1014279474338060289, 24914, 1805, 1799573189635, '\x970093000400d380582d9286d1f3c3cedbb406e79196a177cf1dffd5befc73c3987979ce0003208c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 154, 1249800557213051035, 24972, 1806, 1799573189636, '\x970093000400d3f1ec8e31251c27ffcedbb406e79196a177cf1dffd5befc73c3987a7ace0003208d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 155, -7743397212065406894, 25030, 1808, 1799573189638, '\x970093000400cf11582efc2cc4e89bcedbb406e79196a177cf1dffd5befc73c3987b7bce0003208f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 156, -1024106371591309640, 25088, 1809, 1799573189639, '\x970093000400d39489ed430c176052cedbb406e79196a177cf1dffd5befc73c3987c7cce00032090919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 157, -4211525981483977756, 25146, 1811, 1799573189641, '\x970093000400d3f1c9a4ae5515f6b8cedbb406e79196a177cf1dffd5befc73c3987d7dce00032092919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 158, -1869725452473986519, 25204, 1812, 1799573189642, '\x970093000400d3c58da76ef751b3e4cedbb406e79196a177cf1dffd5befc73c3987e7ece00032093919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 159, -1663605236750002879, 25262, 1814, 1799573189644, '\x970093000400d3e60d669b71c81229cedbb406e79196a177cf1dffd5befc73c3987f7fce00032095919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 160, 1284711880126948048, 25322, 1815, 1799573189645, '\x970093000400d3e8e9afd9f1095541cedbb406e79196a177cf1dffd5befc73c398cc80cc80ce00032096919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 161, 24876173476768896, 25382, 1816, 1799573189646, '\x970093000400cf11d436a5f5b0e2d0cedbb406e79196a177cf1dffd5befc73c398cc81cc81ce00032098919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 162, 7433757998040763239, 25442, 1818, 1799573189648, '\x970093000400cf005860bf7b742c80cedbb406e79196a177cf1dffd5befc73c398cc82cc82ce00032099919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 168, -6461637537293256927, 25848, 2832, 1799573190662, '\x970093000400cf1c2b7a64c13c97adce015f8cec9196a177cf1dffd5befc73c398cc88cc88ce0003248f919c01c40a74686972642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 169, -4631005892878949930, 25911, 2834, 1799573190664, '\x970093000400d3a653a6e5224e3721ce1100532e9196a177cf1dffd5befc73c398cc89cc89ce00032491919602c40a74686972642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 170, -8577989851005957010, 26041, 2836, 1799573190666, '\x970093000400d3bfbb5cad3235a1d6ce670aa8da9196a177cf1dffd5befc73c398cc8acc8ace0003249391950b9195c40c74686972642f636f6c6f75720000c405677265656ec0929c01c40b74686972642f656d707479c4000000c2c200c2c2c2009c01c40b74686972642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 171, -262885345376841899, 26124, 2838, 1799573190668, '\x970093000400d388f4dbadbbe24c6ece970d4d989196a177cf1dffd5befc73c398cc8bcc8bce00032495919c01c40e74686972642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 172, 2686543934317673733, 26176, 2839, 1799573190669, '\x970093000400d3fc5a0b2bd4284f55ce2876003d9196a177cf1dffd5befc73c398cc8ccc8cce0003249691940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 173, -4848402551188396208, 26333, 2841, 1799573190671, '\x970093000400cf254885796e7c3d05ce2876003d9196a177cf1dffd5befc73c398cc8dcc8dce00032498919c01c41b71756f726174652f6c6f636b732f74686972642532306c6f636b2fc4427b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e3637303539332c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 174, 6993875482871432943, 26609, 2843, 1799573190673, '\x970093000400d3bcb7039150516750cee3c4c08a9196a177cf1dffd5befc73c398cc8ecc8ece0003249a91950b9195c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f303030303030303030303030303034620400cf0ce821313caeb4f8c0919c01c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f30303030303030303030303030303462c4657b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e3637303539332c227065726d697473223a312c2276616c7565223a226148523063446f764c33526f61584a6b4f6a67774d44413d227dcf0ce821313caeb4f800c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 175, 317223287949582691, 26772, 2845, 1799573190675, '\x970093000400cf610f3cb24fdd86efce82ff802a9196a177cf1dffd5befc73c398cc8fcc8fce0003249c919c01c42071756f726174652f6c6f636b732f746869726425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e363734353933342c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 176, -7961015204062797209, 26947, 2847, 1799573190677, '\x970093000400cf046700e650b76163ce7edd74349196a177cf1dffd5befc73c398cc90cc90ce0003249e919c01c42471756f726174652f6c6f636b732f74686972642532307368617265642532306c6f636b2fc44b7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e3637363833312c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 177, 3499429723358617256, 27138, 2849, 1799573190679, '\x970093000400d39184cad9e65a6267ce274fb85b9196a177cf1dffd5befc73c398cc91cc91ce000324a191950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a227468697264227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 178, -5783231313533026232, 27323, 2852, 1799573190682, '\x970093000400cf309078cae93bdea8ce800ebd879196a177cf1dffd5befc73c398cc92cc92ce000324a391950b90919c01c42471756f726174652f7374617475732f74686972642532306f7574626f782f6f7574626f78c44b7b2274797065223a226f7574626f78222c226e616d65223a227468697264206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a317d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 179, 1057256680015854418, 27521, 2855, 1799573190685, '\x970093000400d3afbdd5c2def2c048ce3a4d1b539196a177cf1dffd5befc73c398cc93cc93ce000324a691950b90919c01c42871756f726174652f7374617475732f746869726425323064617461626173652f696e2d646f756274c4547b2274797065223a22696e2d646f756274222c226e616d65223a227468697264206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d7d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 180, 1265928053994089515, 27663, 2862, 1799573190692, '\x970093000400cf0eac215950c0fb52ce18d06a259196a177cf09690533ea8698200101ce000324ad9291049c01c44371756f726174652f6a6f62732f74686972642532306a6f622f776f726b6572732f376266373539373834326264653239352f636232623831326631343136623262342fc40d22636c69656e743a343933332200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 181, -3021028267591469111, 29060, 2868, 1799573190698, '\x970093000400cf11917adba184ec2bce7818550a9196a177cf09690533ea8698200303ce000324b291950b9495c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935020000c095c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935020000c095c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935c5012f7b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c4d57b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343733312c2273747265616b5f7374617274223a313739393537333139302e363936343733317d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935c4f57b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c49e7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 182, -523069348626937159, 29225, 2872, 1799573190702, '\x970093000400d3d61326cbf5cbf7c9cecd8dc4c19196a177cf09690533ea8698200404ce000324b6919c01c41d71756f726174652f6c6f636b732f74686972642532307368617264732fc44c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e373030373635362c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 183, -6204501239381978456, 29555, 2875, 1799573190705, '\x970093000400d3f8bdaf32e2324ab9ce280cb0409196a177cf09690533ea8698200505ce000324ba91950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020053c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4b97b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838362c2261646d6974746564223a3930383233323234343533353338307d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 184, -7472850112805485545, 29928, 2918, 1799573190748, '\x970093000400d3a9e52efee22a92a8cedf7c2f589196a177cf09690533ea8698200606ce000324e4929c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e373436373030332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2263623262383132663134313662326234227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312fc4687b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e373436383838322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2263623262383132663134313662326234227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 185, 2549947148398218499, 30675, 2923, 1799573190753, '\x970093000400d3984b1a6a4e7dc417cefae37bb69196a177cf09690533ea8698200808ce000324ea92950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838362c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353338327d2c2261646d6974746564223a3930383233323234343533353338307d0000c2c200c2c2c20090cf0ce821313caeb4e2950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838362c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353338337d2c2261646d6974746564223a3930383233323234343533353338307d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 186, 7320641887828080985, 31006, 2927, 1799573190757, '\x970093000400cf23633b6bd84bcd03cec188be379196a177cf09690533ea8698200a0ace000324ee91950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f303030303030303030303030303035360400cf0ce821313caeb4fec0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f30303030303030303030303030303536c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e373436373030332c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2263623262383132663134313662326234222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4fe00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 187, -9159856504741646984, 32040, 2932, 1799573190762, '\x970093000400cf65982502b3d67959ceba9447209296a177cf09690533ea8698200b0bce000324f291950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020058c0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f30c501107b226964223a227468697264207368617264732f7368617264732d322f302f323032372d30312d31305430393a32363a33302e3735355a222c227363686564756c6564223a22323032372d30312d31305430393a32363a33302e3735353635355a222c2273746172746564223a22323032372d30312d31305430393a32363a33302e3735353635355a222c22656e646564223a22323032372d30312d31305430393a32363a33302e3735363238315a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838362c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353338327d2c2261646d6974746564223a3930383233323234343533353338307d0000c2c200c2c2c20090cf0ce821313caeb4e296a177cf09690533ea8698200c0bce000324f291950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f303030303030303030303030303035370400cf0ce821313caeb4ffc0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f30303030303030303030303030303537c47c7b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e373436383838322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2263623262383132663134313662326234222c226861735f72657475726e6564223a747275657d7dcf0ce821313caeb4ff00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 188, 1838302219419448546, 32492, 2984, 1799573190814, '\x970093000400d380e1a70a3952ad78ce84e9c2b99196a177cf1dffd5befc73c398cc94cc94ce0003252791950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020053c0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501367b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343733312c2273747265616b5f7374617274223a313739393537333139302e363936343733312c2272756e73223a5b7b227363686564756c6564223a313739393537333139302e302c2274726967676572223a226d616e75616c2d6337623434653666227d5d2c226c6173745f74726967676572223a226d616e75616c2d6337623434653666227d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 189, -1356919065948133374, 32645, 2988, 1799573190818, '\x970093000400cf1982f620fa4ef4e2ce092b07cd9196a177cf09690533ea8698200d0dce0003252b919c01c41a71756f726174652f6c6f636b732f74686972642532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a343933332c2273696e6365223a313739393537333139302e383136393437322c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 190, -4434384784067317291, 33267, 2994, 1799573190824, '\x970093000400d3ed2b414c7d34e802ceacb7bc899196a177cf09690533ea8698200e0ece0003253091950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005cc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501e27b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343733312c2273747265616b5f7374617274223a313739393537333139302e363936343733312c2272756e73223a5b7b227363686564756c6564223a313739393537333139302e302c2274726967676572223a226d616e75616c2d6337623434653666222c2273746172746564223a313739393537333139302e383232373832352c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383233323234343533353338392c22776f726b6572223a22636c69656e743a34393333222c2273746172746564223a313739393537333139302e383232373832357d7d5d2c226c6173745f74726967676572223a226d616e75616c2d6337623434653666222c226f776e6572223a2263623262383132663134313662326234222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 191, 569018079758908810, 34032, 3000, 1799573190830, '\x970093000400d3c275e688844531d5cefb5158d59196a177cf09690533ea8698200f0fce0003253691950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005ec0929c01c41a71756f726174652f72756e732f74686972642532306a6f622f30c4ee7b226964223a227468697264206a6f622f323032372d30312d31305430393a32363a33305a2f6d616e75616c2d6337623434653666222c227363686564756c6564223a22323032372d30312d31305430393a32363a33305a222c2273746172746564223a22323032372d30312d31305430393a32363a33302e3832323738335a222c22656e646564223a22323032372d30312d31305430393a32363a33302e3832363835335a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c5015a7b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343733312c2273747265616b5f7374617274223a313739393537333139302e363936343733312c226c6173745f74726967676572223a226d616e75616c2d6337623434653666222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333139302e302c226f776e6572223a2263623262383132663134313662326234222c226c6173745f656e646564223a313739393537333139302e383236383532367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 192, -6662483829132913178, 34087, 3002, 1799573190832, '\x970093000400cf07e58eedc2cdfd8aceb82c43419196a177cf09690533ea8698201010ce00032539919327cf0ce821313caeb500c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 193, -2129133198270625072, 34142, 3108, 1799573190938, '\x970093000400d3a38a1a41babf95e6ceba29ab239196a177cf09690533ea8698201111ce000325a2919327cf0ce821313caeb4fcc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 194, 3984993975578891883, 34209, 3109, 1799573190939, '\x970093000400d3a38a1a41babf95e6ceba29ab239196a177cf09690533ea8698201211ce000325a4929327cf0ce821313caeb4fec29327cf0ce821313caeb4ffc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 195, 4245216471431123240, 34264, 3112, 1799573190942, '\x970093000400cf374d8ae84a73966bce334922569196a177cf09690533ea8698201414ce000325a7919327cf0ce821313caeb4fdc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 196, 6240697714503168730, 34990, 3115, 1799573190945, '\x970093000400cf3aea09e37e4a1128ce67c539ac9196a177cf09690533ea8698201515ce000325aa91950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f737461746502005ac0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f31c501107b226964223a227468697264207368617264732f7368617264732d322f312f323032372d30312d31305430393a32363a33302e3735395a222c227363686564756c6564223a22323032372d30312d31305430393a32363a33302e3735393837315a222c2273746172746564223a22323032372d30312d31305430393a32363a33302e3735393837315a222c22656e646564223a22323032372d30312d31305430393a32363a33302e3736303535325a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a34393333222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343838362c2273747265616b5f7374617274223a313739393537333139302e363936343838362c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303032393831383430373230343036362c22746f6b656e223a3930383233323234343533353338327d2c2261646d6974746564223a3930383233323234343533353338307d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 197, -8002504810325772618, 35031, 3119, 1799573190949, '\x970093000400cf569b6981b78db2dace75f63d859196a177cf09690533ea8698201616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 198, -1854798452782088604, 35536, 3123, 1799573190953, '\x970093000400d390f164462b2d76b6ce75f63d859196a177cf1dffd5befc73c398cc95cc95ce000325b291950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005fc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c5016b7b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393537333139302e363936343733312c2273747265616b5f7374617274223a313739393537333139302e363936343733312c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d6337623434653666222c227265636f72646564223a312c226c6173745f73756363657373223a313739393537333139302e302c226f776e6572223a2263623262383132663134313662326234222c226c6173745f656e646564223a313739393537333139302e383236383532367d0000c2c200c2c2c20090cf0ce821313caeb4e20001', false);
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 1573124995558859424, 0, '\x78019b7c9ee785a221f7a2294be08c3b0cc20c407084012e02674c06499c63021267853bce313830301c629cd08050380100964e1c65');
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 1573124995558859424, 1, '\x78019b3e01020014800488');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 3889977398401515418, 0, '\x78019b7cde70d10fed842bfb14cef3bc5034b459b7e5d11d06611ba5b38c93ce991f6fdb70840126fe06c67834d9868181e11c1390382bdc7b8ec18181e110e38406b8c24713008d1a24b9');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 3889977398401515418, 1, '\x78019b3e0108264d3a6fa9b1a7de6c2df38a29671923c51b164c3a2ffbffeabe3fc58767000526e936eace653aa4749ee785a2a1cdba2d8f1818264c38c4c0c07068c184090030ea1f0c');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 3889977398401515418, 2, '\x7801cd56cf6fe344146e2b7597dd76295cf6c00a948e402048e319db899d080e884542fc16dad322144dec49eac6f19819bbdd12e57f409122fe0b4efc09e6cc3fc08d9f276e9ce11bbb49d392b4ec6a25480f9567debc79f3bdef7def7df3e3c6f3d362a71f299d59bdd34ce859b1b5f1d7f6f6e6c6b4d8ad960319cb5ccd8aed811222d9dcdac2d6d909314ab3d359b151d93f5bd98b4769a4a264801331cf84ba7163f387dddff7d99bdf7ef7d3b478f5cb5c2a2c5b0325f3545b27520d85d216bdf8ebcd8ae7c624e123413aa4f44b263b3b0b47bf4d8b97e68e8e644f5ba5c92b36c587a533f89f7dbf39bce8a0863d5227a1e84749944532219d31194649881b747028c23c16d80f94d921b4e6d418fe5ec752f61516decd954c85f5295791c61acf32f37a4d3a7e9df4783094fd7e175fac41ebe428c2ae329fb4412775321089c0a3cb3b19aec895960ab65ebbddf41ce67b8db6c35acc6ed689ce94e0c32edea0b2d51691eea63cd70271672a177512739d7533150d06024ec98827398f0f187728b53d8a589508a40acd015c5e5aeb3c088436e1ce43f04ddcf20471c2454bd8fd50f49a4edf0b43d1f2e0a33c2692cacbd2a1a6cf3cdf9eec916dd0c25e9b9363e418cfd716770463bd7618786193b190224fd698a44a0e141fe1eacbfbb8fa509eb3e0ff93c4912c0903eee4692a55d608e428458e7b511c65a78d0a7344af513c81e88260c150e77822b391f5a6dd02de48e50907179301e9f479ac91ccbe54235067993130c4666c48661835d9db33d5b9bf126b7dc855a8172570f3520954db886a751520905864e03f38cab3e0b09ba7b8106f28bd928efdafb9ecd8288b2bb95c5a9c33d336143b9539483fc641a944370261db86c46d9ff92ef56cead2560be528870225daa6beedd8b6eb369da6c35c84c6c391293c73ecc21ee8b96fe8d9bc0ab2f50c2dfe7c5a047d027cff6b9abd31c72c96a0df4267cdd765cdf666457f8c6ad5c82109e248241988949a34ba6dc7011fa224809e2f34c76bf81e448fbab0120ab933825427c73cce8decf3f73ea3c17d79fca1fd300d928fe9274783938feebffd1699dc7c666bde527e9e167475885a8c787a08225d8eb33d2bde79ec387dd67241e9459cf6e4d6ad453bfa655ab86b8240e588108d6915607c56bcffb881f8a883e53098ebb9bed372bdc9eddb8b787e9d162fcce351395477b93dd259f1c79898ac548dd548aa65a3551c5076c0e803daeed8ad8eed3fb4fed949e67dd21c5e75c4e89de95ca60657193468d385f23d84dd592f596365ba8ab13a6fb32046352bc07345ae9255b08168407b0d63429998167ed60be71d7272ef9e11cc175722722698a60f61e0584265aea4a5f41dd8165d8111fa76bb69c2bc1a97d20c8a545a5e01cfb2dd7a784aabb65b7a7b22783060e872c6299f58a39d5a76286afd3c09cc84525322cb5502f02677ef5e8b1bbb1637b602370c1b945d8f5b69c63cf73adc96edd6e366ac6c5665e169e0c6d6e2b6bf6f707b6dce37338fe6e73518f28cf7b81656941c8432ef65b3e2c19864a7a961f07c0d9c5a1e7e6bf343580f640e61354229e35018b1b5296d60748c42e8e7e7842735d0f88bc99d3b268a97d74481a2e9c94756f56f567cb088a05ab97cff62d54c21b1c4bc02159adfcfaafb43c151f66cb2bbbbb9f175f9fb1b7631e37c');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 3889977398401515418, 3, '\x78019b3e61eab4f33c2f140d6dd66d797c8e552d860144481f5e70082efc042eac8d2cfc142e6c882cfc0c2e6c8c2cfc1c2e6c06149e0002006454375e');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 3889977398401515418, 4, '\x7801ed584d6f1b45188e9340a04de33469d326a1251951016513efa777d7ea0dc1850b123710b2c6bb637b6b67c7ccccd286b0ff2152b4e2c64fe0c4851b87e5cc891b27c4a17cfc024ebc637b1d7b13db71aaa2a8c23924b37e6676e67ddfe779dec937c7c7bfcebd7b922ed703c645c9a36d1ab1c28fb907f349bac0885f2814e64ed26b3d68838664018043c3c5245de494860b0b1277bd8723071d71f80a00fbe3daa1205c8e57fadf3fed042c081bafc2a3f7be8828c38294dad46bf15217f04057e5a8a48e7eeca519f1af25e9fb47a849b94015e4b503120aa4a04ee0a38ae91a868278107a045534db752ddbd01c7bdfb135dd524d40117610080e5fc64b4b859f979fed6a8fbefbfef793543d7fc39c1ce04e933292dfb5fb3aecda1c33a98921c6638e8bafc1c4b7b3890d46a30e2f3da1ac4518cfbfa4761db06f65582eb0884e63492351a34f4bbd5fcb007c670cd0c702d73027a520dcf36954133700fc49067e4c6ba76bc260b0176c104dabb9be67fb96a6f96aa94cf4ba4f6a9651b77d9f94edfc6ec90aacab8f5df74b386040435eca2f5c8469f7c74e93a72612629d0be1106b9f97262ebe3b69e660fdbd0c355ab2fd178cd6aca6aec28ea6af7b3349bf3d42213e8072445d12ecf4d68382f5493d08030121419523d40a42a85f59ba8d3611f04c411e165eb31a755045859aee9e1355f458410d1212205777a606b88871ca46eadd35b4b2a13b304d30825b55382403b60c31a28f888b45c9f04793cefe40ffb0f7f63d1dfe547369d7f43508c50c0b68f9058cf50bc5f25692fe70a563a920ec83b80802897455473774dd342dc332343d2ede9c7fde30df4ed2e68cb2e73a866197ad61d95350480554e311ea690ed45c9ed7288ed7d606daf8e7497a2fab0e16017d332dcf88b171a1ec6d24e93f573c7b6d7c08622a43c305287e551a8a6ba8aaee3a9a63aab6ae9a6ab9ac20415b04383b9a6213783921fdb716664bff5992dcb954fa2da70c8678ea7a174bfffafa20fd7f4dd5e6bb49fa4b2eb360236305ce6b123f6a13a96f4c4a1f52778c1d0d7e1ec223f1153cf82062b4434a1f63167078868151d0798067839ed5b0d7a2f57a553af83ec8e263c9372687eabe7a61698466608a3402a22f8d0fb3e21fb505e994394f70378109538c6c2bf9a9507e19a3a520290ea8f219b0a79f62a0cfc0701c992cc18246838053a1031c46b8bda761492f5b45f1e70a6a632eaa1320c5bb5242b7b2748c6851371bdbd3c3bf0de1ffedfff0e7c32fc9000d8234aee18c59a66eb9c094530642b7d11f48993c4f0875800c9ca5d79c77bb7220f28477c417280005d127d0f79c67580a0a78b549dab07fc1221217b7a4dccec0dc3766bd52403d9b0e54ae3e2caef1e6e64037ff7e312df6bd24bdd1bff3f4c2bab23278e5b399dab0b37ddcfd24fdfabf693014d4c4bcca888858288bae9bb478edf67c762183a6e3b93aca372f7594cb98e5f94759bf33380a18e86c378b9d24fd68d6341856d9196ef374cdb44dc7289b76bcba3a28903fa6b472da2e28e8f44bcd2e88e8524e44afd6ad06cc887894f95d4193cef2e21abb8d45509a29a68f20609fe602f652b448534dfb4c22c0e279e47984cb062efbff4cb7399820eeddce8084bd740e4db21ccd76e06eb5bd38770c9f7f013d5c10b9');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 1761946584227536529, 0, '\x78019b7cdef7f59ef387766fdf709ee785a2a1cdba2d8fee300857b89c65bb7aeef616b6e7471860e2df608c47932b181818ce310189b3c27de7181c18180e314e68802b7c3401004e7e278d');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 1761946584227536529, 1, '\x78019b3e0108264f3a6fa9b1a7de6c2df38a29671923c51b164c3a2f5d53cc7ce1a1cfe52967d94e800564ff5fddf7a7f8f00ca0c0d588c688b94c875ccef3bc5034b459b7e51103c38409871818180e2d98300100b7b42871');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 1761946584227536529, 2, '\x7801d5594b6f1c4510b623394f07c325072260dd24ca6bbdd3ddf35e91034a9010848050386084acde99def5c4bb33cb3ce2186bfe035a69c5bfe0c44f18cefc016e3c2f2470802b54cfcbe3cd8cd7762212d6076bbaabababbffaaaba6ae6eb1f16d02439d777fc20947a3b210fa6c989857f9696161726c972366c79432ff2a7c9d2c0e7dc5d3c7102a6f2157c340e77a6c94226ff5226cf1f8e1ddf7107b062c842ee9f3cb9f8fdf26fabe4ad6fbefd71925cf922f27c189606be178d0369dbf3b7b81f4878ffaf374d5ede452e1b71d445a95e149f3b572afaf5b08aa83d4d5e291505dcf25c1bc56b6ba5a63f27c9eb8549f7bd5e20a59b5da6181ea420044ba7df2d6e951ad2d916cca136b279df719dd0f15cd4dd455b0e68eea2c0dae47634e4306ff96206e196dc22f0771d86c22f61e09dc8f7c65cfa88f94e00632c0c058e01ea1a6dd463d696d7ef6fc013e9e036baefc0ac2f1e7107c76d34e02e07f8d23d096c11f981e783ac6e9aaa2e1343ef9832d10855db28087dceb636e00c7e582fe1041b6316051cec0efd88b7d19005e146e83b830107a568c4dc880dd7089331a63a065b7d00d0b7c502d83c950e22cbe28130b730c110767bdb6027a8d038eddbbca7ca7dddb6b9a6838e741977332d9545aa417483c62b680908461b7df200d802c70f242673427aa66de9b64a888dc14fd22e1afbdec06723d87a761eb6def4f6f8f4e23871e4a58401ee44e3b1e7871dcb1b8dc1c73d67e8843b9d0c73b03e8030b4f80610ccda0a223822a1e075956a8037b8729b0117dd01eaf6d9300067f63d7f04d4a932060461722848261815afac88385fadc53ad864be1d9421706a2604b269b0aa3e0ac090210f81ffc051165a9b1bd118368433a45a51971e9acb3285b03890cba9c41e33a9a0d88e1701e97761a1e7f30d07086b0a129b063114ac53ac604d8370f4b63884a8890d2a53aa28aaacca4401d3983d12812796ed9b037aae0a7aaa0741d6ccd0e4af6745d063e0fbbc69f6c63eccb254dc9867b3e91727469f48b46647a6c4209ade48ce8ac42113adc675cc88c92068f6e8dc9c68cd6aa265aa4ce59ed6b7154dee33a2808eda446b761445215889c96d4164b9d929258db1a51b06ee9b3db3a7a8accf20d1e22a8f67e761eb3cd1be685e7c7e214088c8b4a81eed99547bba4cb5397eff41aecdc82a2bcdb9b622b147cea7ccb58ad19c6b152d26b70445b503416b6669f2f73323e9ff2adb6654bb51a036f4e0b22fab5af1345b6bebd3a4bf0b211bc08d89aca1c3dd1042782c2e4dc5946548708e6b411d5e56787ac7d0a1c4c40a48711f6e4a51feb5d103368c44b9cedefd185bb7bd0777e8fad872efe20fef0fb63fb8fdf64d149f3a7da268057e9a24b8dec4808fd87813aeed593bcd6972ebc876428a16a42eeda4f1993365f1fff324511a8c803a85db703dd501c6a6c97b4735c480aaa36a065174c59035458fcf9e2dedf96592b4f7db535e9335765000e4688e333bd4a48aac42e9530252e738f9eef0536a46ebb73d051cb78de26bd74bc73d9a24a4c1c626cf51e8e68ee63961a8a643bd563194c6376e94483daed46019c34ba444b66c721db5a6c99d23b94e5862189454b90e4f85f3daedd2a43f26c9ab05307e040d4ab593c4d3e4d12e12219575b3a2b2912874556b98ac117c0f9b5daa75a9b12e3dd974152da5585cb70482356df244b95a27d0c1aa024dc23ac8e56d57839468c084d45e470ae4c81a74d09c65863425800cd4d7d0a68870b73d5774bb79db583493f1c58be2c67bad1691fcc2132d1b74f915548a9b30ed12d6a8846b308216d754859907e3928a41f19e4a8a1eb8019eaa5c333ca994a9a4da8e050ff4e241fa3a203d620b775be1266ff523d712cd7ccbe761e4bb60627ce1c25cdcc85cdc480d6ed09763321fb7548ce8ca3cdcaa72cdb80929a8939f196ea411b7d55581dbc57d7c2b7382883608c1c739d9f2baaa3e06cd32062bf5f8c15c33e78125aa6eac68a95c3358456d2eb41d8b64b33178f3a6c0a47cbf9566a512934a10c21bb23408735c0e1385500e66c9620e32420ceb8700684fee2080404a7d8a2475e82834cdf9c889309c835c5d1c0272469a8ce7226760a2eaf3a905ea72b9039133b0a21c3fbdcf20d71c87b76e09e4ae1671285ea1467b77a1cd42d66301971c77cdf6a25e384deeeda270672c6e92620ce85f7df3db2a16c1b8e545509d8a6ad31bda5c54ac14e30ebced746c28423f43cc6d01933f8fcf9f17565c6ab0022eaf9ef750cafe4d93f74b0bb291d9fdcb51f1e26ce8c12b3628e58afd49b6bfcd195cbf245e5e161b5f9bd9b80cbae22895f37f52eefee4f9f3802c561d01004912765c6eb2630601a889721f9467cd3d905b500e1f02824e476cbd9cadac7c55b872458c9fcfc7f77f5678f392f8ac50ac29be2b642b56f215b31f16ae5e2d6bafdfbf4a7fff025922d08b');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 1761946584227536529, 3, '\x78019b3e61d6b4f33c2f140d6dd66d797c8e552d860144481f5e70082efc042eac8d2cfc142e6c882cfc0c2e6c8c2cfc1c2e6c862cfc16269cb81959f81d5c783bb2f07bb8f06e64e10f70e1bdc8c21fe1c20780c2134000003a7b6d41');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 1761946584227536529, 4, '\x7801ed594b73db54146e9a404a9b266dd277284d6e1bdab48ead2b5dbddc8457810d2c186005c36464eb3a76e3484192694bf07fe84c46c30efe012b36b06221d6ac60c5068645790c0b5e0bd870ae2cddd8b2655bc9b493c9b45db452cebdbaf73cbef39d2f1fdfbffffda137b783894acd71bd42d9aedb0d67e4abc48bc37e30ea50736464e4d07670b465ba665b74140cdb1ec7fc60ccb56d6b7494d91d6bd9d18d4defde1360183d97ee79d465cf93d1cfef6ed69c9ab5f624bcbaf17ec3760c8f16ea7679dd2d84060ba2c09e0a42e71f753ca3fd113fb8b585aab6eba1222ad76bd4f2500e6dd64c5424ba24e5905bb3ca1415b1aaebb22a614dcd6b2a166581801575366a9e0b3f6c8e8f8f7c33f1601e2f7ff6f94fdb81d0fbc02edd3036abb64393a7d69f825393944555037c9c725de3282cbc1a2f5c73ecc6a65bb8633bebd471931f291d03db2bb1adeb195e63c79776c32bd9770bad7f26c0f05a8aa1697846c97069a1662d9976a3e41d07e3b762e3db7669674f78e06731248a714937cbaa29636c0a05858a15939664a9a29a2655d4e469e924ec2ba6eefb015cb0665b6e21b9f1142c7b267519bb356526724f13177c6dba85be9bcff75bc9f75f8aad3a5336fa4067ce62e1049c68f0be27fde0932d64191b908e282c82b9d67e90b026add4ac9a072e41c52db45eb3207f59eaaed5a907ef72a86c78e5ea6a63131505c8e9f09ea8283673688d5a148a2b5c89c1aee1b8b6d391efba841549d46099e750637d152ee940b5b4554464d19c9a6215bedcefee0be2abadaf2f89f05f2111762c4e832b326c80931b483343f9f2941f7cb1af7d99438609e0e25108a42e68a2248a84c8922c61b13975f2f05edd7cda0faa19614fd7244955e476d8cb21cbf6201bb7500b7320e792758d9acde9698e8dbf6c0717e3ec701a50be3196c7857166a8e89df1837ff779f4eac63d0053e61ad703c45f650d45970441d435ac1141150522284a0e79f63a859aed0c3181baec13fe53a3d9c2df5d246777157e5953a021ee74bde1c23f33c3c3ffeb406c3ee707df26220b6d2415e0ca556a36ea94e19bc3a00f0973d21c86bfd7e195f721bc78a5e1d89bb4f086e1d45c7867404501f3809e0d785632caeb76a5b2ca3a781e60f136ab37873d0a79616868043230001ac12282c6eb71f277b605d629133d413f0f9530a0915df0bf1e510ea2b7728881032abe0bd5138518ca87371c8d05cb736a6b6b143a15da30ac86515fc2062b2f5540cdf772a86eb8de6a1f93a9730c422fc4e1e8c0a2301ab383dd3f0beefff1b1fb93ee67c500048135aef688c9449475a8949d0a04b6113d3098ec05842298f0ced222e7212b8742eef38de610099043f61de03dbd1a560ed5dcd52aadc3f93da7419b531718dc66a8dca7b38e1490cf4483cc15dbc1b579fe3cc7cddf1e0ec5bee807c7a399a7e5d6c949fec907996858378f7bc60f3e7a34042387aa86bbea50afe1582ce9c2a035a74f1f8e0732201d7b629497767595dd34cbde579939cbaf020d34db6431e707af650d83242b5a3bcd133151892629446d9e38c113e4e701540ecf03820e1e6ae60144c71320babfa61a6846b46c3b660868acb33c3c6277660c906640d347e0b077120e3b10146960d3ee0a04b478b7512e539711b8589f09c9411f700f9901b55ae16c5b246b58d560b69a653138ee42c82d3312be2e432677beb9d252be2e5f0e15adc898495f0b607aacedf9d948fb5a58609613d14f42f1eb2a98c62f42f58bbd988a2d22f9eb1abccbc52ca5451a5b16bd0521515fccbae07ad66ea5e7455d2400121ddd6a719123c3efdb014e39729a0226966ec0b9b92893b828c38334094c2ce760e5701298682e81ed427c3626d68004c6fdd9a181e5c17231cdb24b042b80f5dbb1355463dbae8c4d7245aeac6a9a50d14b7a89c846c52818b2244a25a5621245aa189824a60020b4b0b194be3157aa84c4ce18d65d4a5fc7ae4e998dd2db261ac7fb6e8ffa2ee55fc8c7663d820a5a5be7d8032a071c6a889d253ff89483602b828f420cd3f392883589a48b61dca289312bf995bed7efaf8649848037b2ec909cf425591ece9f8a1f7cb9bffd99aa8810a5892536cd65715492b04a44cd2a8940a4155d56e476aa04f34a972296ac7150c408e160f957b673770758dbd5b9154d811cee2be5f438b72cf373ffdd4654c2e999c3682ce5e9c3659eee07ffedf7ccdb0be7235aba98c7525761d3e520a82efac1774927ed5fd2d7c240aca8a9ba18b7885032f11b3e9e4bac79263a44e926e4d5207f2d0349560fa4c30648637a4f694ca1aa6060dde8238ded98e02203d3d9b86f7516771890952122b00211f8e17104627192bbb79772a5e7091188a2733d8ccd33fc214d1c638d6768712cfe441f6daced88f1f8d4d50292da185e66e895a57a9fcb3e6eb05943d63bc5b19b377927fae72151efe793ea9820f06ffe91ad6b77b38d17b26a4abb661bbd3525a2724d69cf0ce4c55ddd65370ca4f75d648ddf055849c679e3253f783d9340c65a97ac0b72fb6fc2da143251e449f2e7208a846f01900e31ecdc022c3d92c4d2472092b5baf450d34e9736b37b916c1061d29940338800bcdca1924503e281604c6932591b7c27f4ca9e32594814fae07c4f998c75118205d2c42b6387eec39fff014b3b34a7');
+ALTER TABLE ONLY quorate.quorate_head
+    ADD CONSTRAINT quorate_head_pkey PRIMARY KEY (store);
+ALTER TABLE ONLY quorate.quorate_log
+    ADD CONSTRAINT quorate_log_pkey PRIMARY KEY (store, slot);
+ALTER TABLE ONLY quorate.quorate_snapshot
+    ADD CONSTRAINT quorate_snapshot_pkey PRIMARY KEY (store, slot, writer, part);
