@@ -36,7 +36,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: registry.example.com/quorate:0.4.0 # as in kubernetes.yaml
+              image: registry.example.com/quorate:0.5.0 # as in kubernetes.yaml
               args: [backup, /var/backups/quorate, --keep, "48"]
               env:
                 - { name: QUORATE, value: /etc/quorate/connection }

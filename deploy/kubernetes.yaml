@@ -64,7 +64,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: quorate
-          image: registry.example.com/quorate:0.4.0 # built from deploy/Dockerfile
+          image: registry.example.com/quorate:0.5.0 # built from deploy/Dockerfile
           args: [serve, --config, /etc/quorate/$(POD_NAME).toml]
           env:
             - name: POD_NAME
