@@ -103,6 +103,8 @@ def report(run: quorate.JobRun, error: BaseException) -> None:
 
 @client.cron("0 3 * * *", tz="Europe/Berlin", time_limit=timedelta(hours=1), on_failure=report)
 def nightly(run: quorate.JobRun) -> datetime:
+    if run.attempt > 3:
+        raise quorate.GiveUp("too late") from quorate.RetryAfter(timedelta(minutes=1))
     export(run)
     return run.scheduled
 

@@ -7,7 +7,9 @@ and its `__bool__` may return False. So only `on_failure` and the log get the ex
 import asyncio
 import logging
 import traceback
+from typing import cast
 
+from quorate.recipes.jobs.errors import GiveUp, RetryAfter, wait_in_seconds
 from quorate.store.api.errors import Fenced, LockLost
 
 log = logging.getLogger("quorate")
@@ -20,6 +22,8 @@ class Failure:
         error: The exception, for `on_failure`.
         is_cancellation: Whether the exception is a `CancelledError`.
         is_loss: Whether the exception says that a lock was lost.
+        is_final: Whether the function has asked for no further attempt, with `GiveUp`.
+        wait_s: The least wait before the next attempt that it has asked for, with `RetryAfter`.
         hidden: The failure that such a loss has replaced, as a fenced write in a `finally` does.
         unhandled: The failure that was being handled when the function was cancelled. It may have
             been passing through a `finally`, or the function may have been waiting for a retry.
@@ -30,6 +34,10 @@ class Failure:
         self.error = error
         self.is_cancellation = _is_cancellation(error)
         self.is_loss = _is_loss(error)
+        members = _members(error)
+        # If one task of a group gives up and another has timed out, a retry can still help.
+        self.is_final = all(issubclass(type(member), GiveUp) for member in members)
+        self.wait_s = max(map(_wait_s, members))
         self.hidden: Failure | None = None
         self.unhandled: Failure | None = None
         stops, behind = _look_behind_stops(error)
@@ -50,7 +58,10 @@ class Failure:
             message += f", and then raised {raised.text}"
         timeout = TimeoutError(message)
         timeout.__cause__ = None if raised is None else raised.error
-        return cls(timeout)
+        failure = cls(timeout)
+        if raised is not None:
+            failure.is_final, failure.wait_s = raised.is_final, raised.wait_s
+        return failure
 
     def log(self, message: str, *arguments: object, level: int = logging.ERROR) -> None:
         """Log a message with the traceback, unless the failure has been logged before."""
@@ -68,6 +79,26 @@ def describe(error: BaseException) -> str:
         message = "<exception str() failed>"
     text = f"{type(error).__name__}: {message}".removesuffix(": ")
     return text.replace("\0", "").encode(errors="replace").decode()
+
+
+def _members(error: BaseException) -> list[BaseException]:
+    """Return the exceptions in a group and its subgroups, or else the exception itself."""
+    members, pending = [], [error]
+    while pending:
+        if issubclass(type(error := pending.pop()), BaseExceptionGroup):
+            pending += vars(BaseExceptionGroup)["exceptions"].__get__(error)  # not an override
+        else:
+            members.append(error)
+    return members
+
+
+def _wait_s(error: BaseException) -> float:
+    if not issubclass(type(error), RetryAfter):
+        return 0.0
+    try:
+        return wait_in_seconds(cast("RetryAfter", error).seconds)
+    except BaseException:  # a subclass can put anything there
+        return 0.0
 
 
 def _is_cancellation(error: BaseException) -> bool:

@@ -157,7 +157,8 @@ class ScheduledJob:
                 message = f"the run exceeded its time limit of {limit_s:g} s"
                 timeout = Failure.of_time_limit(message, failure or raised)
                 await self._record_failure(hold, context, timeout)
-            case StopReason.SHUTDOWN:
+            # An interrupted run restarts at once, which would override `GiveUp` and `RetryAfter`.
+            case StopReason.SHUTDOWN if failure is None or not (failure.is_final or failure.wait_s):
                 await self._record_interruption(hold, context, failure)
             case _ if failure is not None:
                 await self._record_failure(hold, context, failure)
@@ -201,7 +202,7 @@ class ScheduledJob:
 
         def fail(state: JobState, run: DueRun) -> None:
             nonlocal stands_down
-            state.fail(run, failure.text, now)
+            state.fail(run, failure.text, now, is_final=failure.is_final, wait_s=failure.wait_s)
             worker.placement.pass_on(state)
             context.will_retry = run in state.runs
             stands_down = self._must_stand_down(state, will_retry=context.will_retry)

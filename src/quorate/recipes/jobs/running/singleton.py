@@ -62,8 +62,8 @@ class Singleton:
     def _backoff_s(self, state: JobState) -> float:
         """The seconds that remain of the backoff after any worker's failure."""
         # Another host computed `retry_at`. If that host's clock is an hour ahead, waiting until
-        # `retry_at` would stop the singleton for an hour, so the wait is capped at the backoff.
-        longest_s = state.definition.retry_delay_s(state.failures)
+        # `retry_at` would stop the singleton for an hour, so wait at most as long as it planned.
+        longest_s = state.retry_at - state.last_ended if state.last_ended else BACKOFF_MAX_S
         return max(min(state.retry_at - self._worker.clock.now(), longest_s), 0.0)
 
     async def _back_off(self, hold: LockHold) -> None:
@@ -153,7 +153,7 @@ class Singleton:
         sequel = "while it was stopping" if is_stopping else "and will be restarted"
         failure.log("singleton %r failed %s", self._name, sequel)
         try:
-            failures = await self._record_end(hold, RunOutcome.FAILED, failure.text)
+            failures = await self._record_end(hold, RunOutcome.FAILED, failure.text, failure.wait_s)
         finally:  # even if the store is full
             reporter = worker.reporter
             report = reporter.call_on_failure if is_stopping else reporter.report_failure
@@ -162,7 +162,9 @@ class Singleton:
         if not is_stopping and failures >= max(FALLBACK_FAILURES, len(self._versions.peers())):
             worker.fallback.begin()
 
-    async def _record_end(self, hold: LockHold, outcome: RunOutcome, reason: str) -> int:
+    async def _record_end(
+        self, hold: LockHold, outcome: RunOutcome, reason: str, wait_s: float = 0.0
+    ) -> int:
         """Record the outcome of the call. Returns how many calls in a row have now failed."""
         now, is_interrupted = self._worker.clock.now(), hold.interruption is not None
 
@@ -172,7 +174,7 @@ class Singleton:
             state.finish(run, outcome, reason, now)
             state.is_restart_due = False  # a trigger has no effect on a function that is running
             if outcome is RunOutcome.FAILED and not is_interrupted:
-                state.retry_at = now + state.definition.retry_delay_s(state.failures)
+                state.retry_at = now + max(state.definition.retry_delay_s(state.failures), wait_s)
                 self._worker.placement.pass_on(state)
             elif not is_interrupted:
                 self._worker.placement.take(state)

@@ -90,6 +90,7 @@ class Shard:
         self._reason: StopReason | None = None
         self._stopping = asyncio.Event()
         self._holder: Contender | None = None
+        self._wait_s = 0.0  # that the latest failure in this worker has asked for
 
     @property
     def is_held(self) -> bool:
@@ -177,7 +178,7 @@ class Shard:
 
     async def _back_off(self, hold: LockHold, note: ShardNote) -> bool:
         """Wait out the backoff after a failure. Returns whether a trigger has ended it."""
-        longest_s = self._worker.spec.definition.retry_delay_s(note.failures)
+        longest_s = max(self._worker.spec.definition.retry_delay_s(note.failures), self._wait_s)
         return await self._rest(hold, min(note.starts_at - time.time(), longest_s))
 
     async def _rest(self, hold: LockHold, seconds: float | None) -> bool:
@@ -231,9 +232,11 @@ class Shard:
         self._setbacks.failures += 1
         worker.reporter.record(hold, run, RunOutcome.FAILED, failure.text)
         failures = 1 if clock.now() > since + BACKOFF_MAX_S else note.failures + 1
-        starts_at = time.time() + worker.spec.definition.retry_delay_s(failures)
+        self._wait_s = failure.wait_s
+        starts_at = time.time() + max(worker.spec.definition.retry_delay_s(failures), self._wait_s)
         await worker.reporter.report_failure(hold, run, failure)
-        note = self._passed_on(note) if note.failures else note
+        # After `RetryAfter` the shard stays, because another worker would not wait for that long.
+        note = self._passed_on(note) if note.failures and not self._wait_s else note
         return replace(note, failures=failures, error=storable(failure.text), starts_at=starts_at)
 
     def _passed_on(self, note: ShardNote) -> ShardNote:

@@ -521,14 +521,20 @@ class JobState(msgspec.Struct, omit_defaults=True):
         assert run.attempt is not None
         run.attempt.is_overdue = True
 
-    def fail(self, run: DueRun, reason: str, now: float) -> None:
-        """Record a failed attempt. The run is retried after a backoff if attempts remain."""
+    def fail(
+        self, run: DueRun, reason: str, now: float, *, is_final: bool = False, wait_s: float = 0.0
+    ) -> None:
+        """Record a failed attempt.
+
+        If attempts remain and this one is not final, the run is retried after the backoff or after
+        `wait_s`, whichever is longer.
+        """
         self._cancel_refund(run)
         self.failed_attempts += 1
-        if self.has_attempts_left(run):
+        if self.has_attempts_left(run) and not is_final:
             run.attempt = None
             run.add_error(reason)
-            self.retry_at = now + self.definition.retry_delay_s(run.attempts)
+            self.retry_at = now + max(self.definition.retry_delay_s(run.attempts), wait_s)
         else:
             self.finish(run, RunOutcome.FAILED, reason, now)
 
