@@ -62,8 +62,7 @@ async def not_found(_request: Request, _error: Exception) -> JSONResponse:
     return JSONResponse({"detail": "there is no such room"}, 404)
 
 
-@app.exception_handler(quorate.Unavailable)
-@app.exception_handler(quorate.OutcomeUnknown)
+@app.exception_handler(quorate.OperationalError)
 async def not_confirmed(_request: Request, _error: Exception) -> JSONResponse:
     """Respond to a request that the store has not confirmed."""
     return JSONResponse({"detail": "not confirmed; repeat the request"}, 503)

@@ -47,7 +47,7 @@ async def submit(
         raise HTTPException(422, "this key belongs to another task; use a new key") from None
     except quorate.ResultDiscarded:
         raise HTTPException(410, "this task was added earlier; do not submit it again") from None
-    except quorate.Unavailable, quorate.OutcomeUnknown, quorate.Overloaded, quorate.StoreFull:
+    except quorate.OperationalError:
         raise HTTPException(503, "not confirmed; repeat the request with the same key") from None
 
 

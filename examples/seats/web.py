@@ -32,10 +32,7 @@ async def lifespan(_: FastAPI) -> AsyncIterator[None]:
 app = FastAPI(lifespan=lifespan)
 
 
-@app.exception_handler(quorate.Unavailable)
-@app.exception_handler(quorate.OutcomeUnknown)
-@app.exception_handler(quorate.Overloaded)
-@app.exception_handler(quorate.StoreFull)
+@app.exception_handler(quorate.OperationalError)
 @app.exception_handler(sqlalchemy.exc.OperationalError)
 @app.exception_handler(sqlalchemy.exc.TimeoutError)
 async def try_again(request: Request, error: Exception) -> JSONResponse:

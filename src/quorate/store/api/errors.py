@@ -165,7 +165,22 @@ class RequestFailed(ServiceError):
 
 
 @exported_by("quorate")
-class Unavailable(RequestFailed):
+class OperationalError(ServiceError):
+    """The store is unreachable, too busy or full. A web service answers with status 503.
+
+    This is the base class of `Unavailable`, `Overloaded`, `StoreFull` and `OutcomeUnknown`. After
+    `OutcomeUnknown`, the write may have been applied. So let a caller repeat only a request that is
+    safe to repeat, such as one with an idempotency key.
+
+    Example:
+        >>> import quorate
+        >>> issubclass(quorate.OutcomeUnknown, quorate.OperationalError)
+        True
+    """
+
+
+@exported_by("quorate")
+class Unavailable(RequestFailed, OperationalError):
     """The store was not reached in time. Retrying may help, unless the client itself is closed."""
 
     code = Code.UNAVAILABLE
@@ -186,7 +201,7 @@ class WritesLost(Unavailable):
 
 
 @exported_by("quorate")
-class Overloaded(RequestFailed):
+class Overloaded(RequestFailed, OperationalError):
     """The store was too busy to serve the call before its timeout. Retry with backoff."""
 
     code = Code.OVERLOADED
@@ -194,7 +209,7 @@ class Overloaded(RequestFailed):
 
 
 @exported_by("quorate")
-class StoreFull(RequestFailed):
+class StoreFull(RequestFailed, OperationalError):
     """The store or its disk is full. Retrying helps only after space has been freed."""
 
     code = Code.STORE_FULL
@@ -374,7 +389,7 @@ _SENT_ELSEWHERE = unresolvable("resolve() must be called in the process that sen
 
 
 @exported_by("quorate")
-class OutcomeUnknown(ServiceError):
+class OutcomeUnknown(OperationalError):
     """The write was sent, but no response arrived in time. It may have been applied.
 
     Retrying could apply the write twice, so call `client.resolve(error)` first. The client cancels

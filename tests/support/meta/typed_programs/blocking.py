@@ -47,6 +47,8 @@ def transaction() -> None:
         assert_type(client.resolve(error), quorate.WriteResult | None)
     except quorate.ResultTruncated as error:
         assert_type(error.result, quorate.WriteResult)
+    except quorate.OperationalError as error:
+        assert_type(error.retryable, bool)
     except quorate.RequestFailed as error:
         assert_type(error.code, quorate.Code)
         assert_type(error.retryable, bool)
