@@ -10,7 +10,21 @@ from quorate._util.decoding import TIMESTAMP_MAX
 from quorate.recipes.locks.queue_entries import Holder
 
 STABLE_S = 15.0
-"""How long a singleton or a shard must run before it counts as recovered."""
+"""The least time for which a singleton or a shard must run before it counts as recovered."""
+SLOW_FAILURE_S = 60.0, 900.0
+"""A call that fails within this time has never worked. The second applies to repeated failures."""
+
+
+def probation_after(failed_s: float, *, is_repeated: bool) -> float:
+    """Return how much longer than `STABLE_S` a call must run to recover from a failed one.
+
+    Args:
+        failed_s: How long the failed call has lasted.
+        is_repeated: Whether the call before it has failed too.
+    """
+    # A shard that waits 30 s for a connection, and then fails, would otherwise recover 15 s after
+    # each start. But one that fails once after a week must not count as failing for two weeks.
+    return 2 * failed_s if 0 < failed_s <= SLOW_FAILURE_S[is_repeated] else 0.0
 
 
 class JobKind(StrEnum):

@@ -7,6 +7,8 @@ and its `__bool__` may return False. So only `on_failure` and the log get the ex
 import asyncio
 import logging
 import traceback
+from collections.abc import Iterable
+from types import FrameType
 from typing import cast
 
 from quorate.recipes.jobs.errors import GiveUp, RetryAfter, wait_in_seconds
@@ -110,17 +112,36 @@ def _is_loss(error: BaseException) -> bool:
 
 
 def _look_behind_stops(
-    error: BaseException | None,
+    error: BaseException,
 ) -> tuple[list[BaseException], BaseException | None]:
-    """Return the losses and cancellations that end a chain of exceptions, and the one before."""
+    """Return the losses and cancellations that end a chain of exceptions, and the one before.
+
+    An earlier exception counts only if it has reached the program's code that a later one has left.
+    """
+    # Quorate turns a `WrongStore` into a `LockLost`, and may be cancelled while it waits for a
+    # retry. And a program may run its event loop in an `except` block, as `asyncio.run` does after
+    # `sys.exit`. Each of those exceptions is in the chain, although the function has never seen it.
     stops: list[BaseException] = []
-    while error is not None and (_is_loss(error) or _is_cancellation(error)):
-        if any(error is stop for stop in stops):  # a program can assign a cycle to `__context__`
-            return stops, None
-        stops.append(error)
+    left: set[FrameType] = set()
+    for link in _chain(error):
+        reached = _frames_of_program(link)
+        if link is not error and left.isdisjoint(reached):
+            continue
+        if not (_is_loss(link) or _is_cancellation(link)):
+            return stops, link
+        stops.append(link)
+        left |= reached
+    return stops, None
+
+
+def _chain(error: BaseException | None) -> Iterable[BaseException]:
+    links: dict[int, BaseException] = {}
+    while error is not None and id(error) not in links:  # a program can assign a cycle
+        links[id(error)] = error
         error = error.__context__
-    # A program may run its event loop in an `except` block, as `asyncio.run` does after `sys.exit`.
-    # That exception is then the context of all others, but was caught outside the function.
-    frames = {frame for stop in stops for frame, _ in traceback.walk_tb(stop.__traceback__)}
-    caught = None if error is None else error.__traceback__
-    return stops, error if caught is not None and caught.tb_frame in frames else None
+    return links.values()
+
+
+def _frames_of_program(error: BaseException) -> set[FrameType]:
+    frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
+    return {it for it in frames if not str(it.f_globals.get("__name__")).startswith("quorate.")}

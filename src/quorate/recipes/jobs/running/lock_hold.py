@@ -6,6 +6,7 @@ from quorate.recipes.jobs.running.invocation import JobInvocation
 from quorate.recipes.locks.lock_ownership import record_end_of_job, record_job_as_holder
 from quorate.recipes.locks.lock_queue import Contender
 from quorate.store.api.errors import LockLost
+from quorate.store.health.problems import LockRevoked
 
 
 class LockHold:
@@ -89,8 +90,16 @@ class LockHold:
 
     def loss(self) -> LockLost:
         """Return the exception for the loss of the lock, with the cause if that is known."""
-        message = f"lock {self.contender.spec.name!r} was lost while in use"
-        return LockLost(self.contender.explain_loss(message))
+        lease = self.contender.lease
+        message = self.contender.explain_loss(
+            f"lock {self.contender.spec.name!r} was lost while in use"
+        )
+        return LockRevoked(message) if lease and lease.was_revoked else LockLost(message)
+
+    def check(self) -> None:
+        """Raise `loss` unless the lock is held."""
+        if not self.contender.held:
+            raise self.loss()
 
     async def lock_lost(self) -> None:
         """Wait until the lease of the lock has expired."""

@@ -254,7 +254,7 @@ class Worker:
         # the lock, and an outage delays its read beyond the TTL. Worker B acquires the lock, but
         # has not recorded an attempt yet, so the state looks idle to A. Without this check, A
         # would call the function without the lock, and B would take the run over while it executes.
-        hold.contender.check()
+        hold.check()
         # The local check cannot see a revocation. An operator breaks A's lock, and B records an
         # attempt while A's deadline is still seconds away. A must find B's higher token in the
         # state, or A would take B's attempt for that of a dead worker and run beside it.

@@ -22,7 +22,7 @@ from quorate.recipes.jobs.shards.shard_locks import (
     key_of_other_layout,
     lock_name,
 )
-from quorate.recipes.jobs.status import STABLE_S, RunOutcome
+from quorate.recipes.jobs.status import STABLE_S, RunOutcome, probation_after
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, JobState, Layout, storable
 from quorate.recipes.locks.lock_queue import Contender
 from quorate.recipes.locks.lock_spec import LockSpec
@@ -187,7 +187,7 @@ class Shard:
         try:
             ends = asyncio.wait({trigger}, timeout=seconds), self._stopping.wait(), hold.lock_lost()
             await first_of(*ends)
-            hold.contender.check()
+            hold.check()
             return trigger.done()
         finally:
             trigger.cancel()
@@ -217,7 +217,7 @@ class Shard:
         log.info("%s: starting", self._subject)
         since = clock.now()
         await worker.caller.call(hold, run, self._stop_when_asked(hold), self._recover(hold, note))
-        failure, reason = hold.failure, hold.interruption
+        failure, reason, lasted_s = hold.failure, hold.interruption, clock.now() - since
         if reason is not None or hold.was_lost:
             was_lost = hold.was_lost
             await worker.reporter.report_stopping_error(hold, run)
@@ -231,7 +231,9 @@ class Shard:
         self.has_worked = False
         self._setbacks.failures += 1
         worker.reporter.record(hold, run, RunOutcome.FAILED, failure.text)
-        failures = 1 if clock.now() > since + BACKOFF_MAX_S else note.failures + 1
+        failures = 1 if lasted_s > BACKOFF_MAX_S + note.probation_s else note.failures + 1
+        probation_s = probation_after(lasted_s, is_repeated=bool(note.failures))
+        note = replace(note, probation_s=probation_s)
         self._wait_s = failure.wait_s
         starts_at = time.time() + max(worker.spec.definition.retry_delay_s(failures), self._wait_s)
         await worker.reporter.report_failure(hold, run, failure)
@@ -267,7 +269,7 @@ class Shard:
 
     async def _recover(self, hold: LockHold, note: ShardNote) -> None:
         """Withdraw the failures once the function has run for a while."""
-        await asyncio.sleep(STABLE_S)
+        await asyncio.sleep(STABLE_S + note.probation_s)
         if not self._stopping.is_set():
             self._note_success()
         if note.moves:
@@ -287,4 +289,4 @@ class Shard:
 
 
 def _without_failures(note: ShardNote) -> ShardNote:
-    return replace(note, failures=0, error="", moves=0, is_leaving=False)
+    return replace(note, failures=0, error="", moves=0, is_leaving=False, probation_s=0.0)

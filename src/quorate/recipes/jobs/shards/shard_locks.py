@@ -36,6 +36,7 @@ class ShardNote(msgspec.Struct, frozen=True, omit_defaults=True):
         moves: How often the shard has been passed on since then.
         is_leaving: Whether this worker waits for another to take the shard over.
         away_s: How long the shard runs in another worker before its home gets it back.
+        probation_s: What the latest failure adds to the time until a recovery.
     """
 
     worker: str = ""
@@ -47,6 +48,7 @@ class ShardNote(msgspec.Struct, frozen=True, omit_defaults=True):
     moves: int = 0
     is_leaving: bool = False
     away_s: float = 0.0
+    probation_s: float = 0.0
 
 
 class _Noted(msgspec.Struct):

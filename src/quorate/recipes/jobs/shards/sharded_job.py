@@ -157,7 +157,7 @@ class ShardedJob:
         # Fences reject a shard of an earlier layout, so it must start again in the current one.
         for shard, _ in self._shards.values():
             if shard.layout and state.layout and shard.layout.token < state.layout.token:
-                shard.stop(StopReason.REDEFINED)
+                shard.stop(StopReason.NEW_LAYOUT)
         return True
 
     async def _wait_until_alone(self) -> None:
