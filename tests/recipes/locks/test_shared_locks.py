@@ -139,20 +139,27 @@ async def test_only_a_contender_that_must_wait_counts_as_a_waiter(site: Site) ->
 
 
 @on_site
-async def test_only_the_sole_holder_is_listed_with_a_token_of_the_former_id(site: Site) -> None:
-    """The store gets a new id without losing a write, as after a failover of PostgreSQL.
+async def test_a_holder_from_before_a_new_store_id_is_shown_without_a_token(site: Site) -> None:
+    """The tokens are raised while a lock and a seat are held, and a second process waits.
 
-    A waiter will get a token of the new id, and so may any holder of a semaphore."""
-    client, core = site.client, core_of(site.client)
-    await queue_up(site, 1, 1)
+    The waiter will get a token of the new id, and others can tell that one once it has the lock."""
+    client = site.client
+    first, second = client.lock("it"), site.new_client().lock("it")
     async with client.semaphore("seats", 2):
-        before, former_id = await client.locks(), (await client.range()).store_id
-        await core.write(RaiseTokens(raised := before[0].token + 10**12))
-        await asyncio.sleep(1)
-        site.patch(core.target, "complete_ids", {former_id})
+        await first.acquire()
+        waiting = asyncio.create_task(second.acquire())
+        while len(await client.locks()) < 3:
+            await asyncio.sleep(0.1)
+        await core_of(client).write(RaiseTokens(raised := first.token + 10**12))
         holder, waiter, seat = await client.locks()
-    assert holder == before[0]
-    assert min(waiter.token, seat.token) > raised
+        assert (holder.token, seat.token, (await first.state()).token) == (0, 0, 0)
+        async with first.changes() as changes:
+            assert (await anext(changes)).token == 0
+        await first.release()
+        await waiting
+        await asyncio.sleep(1)
+        assert (await first.state()).token == second.token == waiter.token > raised
+        await second.release()
 
 
 @on_site

@@ -135,7 +135,7 @@ def _row(entry: QueueEntry) -> tuple[str, ...]:
     holder = entry.holder
     since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
     state = ("holding" if entry.holds else "waiting") + (" (shared)" if holder.shared else "")
-    return escaped(entry.lock), state, escaped(str(holder)), since, str(entry.token)
+    return escaped(entry.lock), state, escaped(str(holder)), since, str(entry.token or "unknown")
 
 
 async def _acquire(stack: contextlib.AsyncExitStack, lock: AsyncLock) -> AsyncLock:

@@ -5,11 +5,12 @@ from typing import Self
 
 import msgspec
 
-from quorate.recipes.locks.holder_tokens import granting_id, token_of
+from quorate.recipes.locks.holder_tokens import token_of
 from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.recipes.locks.queue_entries import Holder, holder_in
 from quorate.store.api.items import Item
-from quorate.store.api.lock_values import published_value
+from quorate.store.api.lock_values import notes_in, published_value
+from quorate.store.api.store_ids import fencing_token
 from quorate.store.api.values import Duration, optional_seconds, prefix_end
 from quorate.store.transports.watch import WatchSpec
 
@@ -19,7 +20,8 @@ class LockState(msgspec.Struct, frozen=True):
 
     Attributes:
         holder: The process that holds the lock; None if the lock is free.
-        token: The holder's fencing token; 0 if the lock is free.
+        token: The holder's fencing token; 0 if the lock is free, or if the token is unknown because
+            the lock was granted before a failover of PostgreSQL or `quorate raise-tokens`.
         value: The published value; None if the lock is free, or its holder has published nothing.
     """
 
@@ -49,7 +51,7 @@ class AsyncLockChanges(AsyncIterator[LockState]):
         self._queue: dict[bytes, Item] = {}
         self._state: LockState | None = None
         self._core = spec.core
-        self._store_id = 0  # under which the lock was granted
+        self._token = 0  # of the latest holder
 
     async def __anext__(self) -> LockState:
         while True:
@@ -65,12 +67,13 @@ class AsyncLockChanges(AsyncIterator[LockState]):
 
             first = _first_of(self._queue.values())
             if first is not None:
-                is_handed_over = not change.is_snapshot and (not former or former.key != first.key)
-                if is_handed_over:  # the new holder may not have recorded its token yet
-                    self._store_id = change.store_id
+                if former is not None and former.lease == first.lease:
+                    self._token = notes_in(first.value).token or self._token
                 elif change.is_snapshot:
-                    self._store_id = granting_id(self._core, first, change.store_id)
-            state = LockState() if first is None else _state_of(first, self._store_id)
+                    self._token = token_of(self._core, first, change.store_id)
+                else:  # the lock is being granted now, and its holder has recorded nothing yet
+                    self._token = fencing_token(change.store_id, first.create_revision)
+            state = LockState() if first is None else _state_of(first, self._token)
             if state != self._state:
                 self._state = state
                 return state
@@ -92,13 +95,12 @@ async def read_state(spec: LockSpec, timeout: Duration | None) -> LockState:
     head = await spec.core.read_queue(spec.prefix, 1, None, optional_seconds(timeout))
     if (first := _first_of(head.items)) is None:
         return LockState()
-    return _state_of(first, granting_id(spec.core, first, head.store_id))
+    return _state_of(first, token_of(spec.core, first, head.store_id))
 
 
 def _first_of(queue: Iterable[Item]) -> Item | None:
     return min(queue, key=lambda item: item.create_revision, default=None)
 
 
-def _state_of(first: Item, store_id: int) -> LockState:
-    token = token_of(first, store_id)
+def _state_of(first: Item, token: int) -> LockState:
     return LockState(holder_in(first.value), token, published_value(first.value))

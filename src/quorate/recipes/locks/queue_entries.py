@@ -41,7 +41,8 @@ class QueueEntry(msgspec.Struct, frozen=True):
 
     Attributes:
         lock: The name of the lock or semaphore.
-        token: The fencing token that the process has, or will have once it acquires the lock.
+        token: The fencing token that the process has, or will have once it acquires the lock. It is
+            0 if it is unknown, because the lock was granted under an earlier id of the store.
         holder: The process.
         holds: True if the process holds the lock, False if it is waiting.
     """

@@ -6,12 +6,13 @@ from urllib.parse import unquote
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix
 from quorate.recipes.keys.prefix_snapshot import visible_snapshot
-from quorate.recipes.locks.holder_tokens import granting_id, token_of
+from quorate.recipes.locks.holder_tokens import token_of
 from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.recipes.locks.queue_entries import QueueEntry, admits, count_holders, holder_in
 from quorate.recipes.locks.shared_keys import SHARED
 from quorate.store.api.items import Item
 from quorate.store.api.key_layout import LOCKS_PREFIX
+from quorate.store.api.store_ids import fencing_token
 
 
 async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntry]:
@@ -26,11 +27,12 @@ async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntr
         holders = count_holders(queue)
         for position, item in enumerate(queue):
             name = unquote(item.key.removeprefix(LOCKS_PREFIX).rpartition(b"/")[0])
-            holder, store_id = holder_in(item.value), snapshot.store_id
-            if position == 0 and holder.permits == 1:
-                store_id = granting_id(core, item, store_id)
-            entries.append(QueueEntry(name, token_of(item, store_id), holder, position < holders))
-    return sorted(entries, key=lambda entry: (entry.lock, entry.token))
+            if holds := position < holders:
+                token = token_of(core, item, snapshot.store_id)
+            else:
+                token = fencing_token(snapshot.store_id, item.create_revision)
+            entries.append(QueueEntry(name, token, holder_in(item.value), holds))
+    return sorted(entries, key=lambda entry: entry.lock)
 
 
 async def is_locked(spec: LockSpec) -> bool:

@@ -8,6 +8,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from quorate.store.api.errors import Unsupported
+from quorate.store.api.items import Item
 from quorate.store.api.published_revision import StoreRevision
 from quorate.store.api.results import LOW_SPACE_SHARE, Space
 from quorate.store.config.connection_string import ConnectionString
@@ -159,6 +160,10 @@ class StoreTarget(ABC):
         """
         return True
 
+    def predates_id(self, item: Item, store_id: int) -> bool:
+        """Return whether a key with a lease of its own was created before the store got this id."""
+        return item.lease < store_id  # the leases of each id are numbered from that id
+
     def explain_absence(self, given: str) -> str:
         """Return the error message for a missing store. `given` is what the user wrote."""
         return f"no store found at {self.name}"
@@ -175,9 +180,8 @@ class StoreTarget(ABC):
         """Return the endpoints, name and credentials of Quorate's own replicas."""
         raise self.unsupported("this command")
 
-    def check_dashboard(self) -> None:
+    def check_dashboard(self) -> None:  # noqa: B027 (most kinds can be shown)
         """Raise Unsupported unless the dashboard can show this store."""
-        self.connection_string()
 
     def check_reconfigurable(self) -> None:
         """Raise Unsupported unless `quorate member` can change the members."""

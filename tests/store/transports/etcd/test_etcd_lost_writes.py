@@ -194,6 +194,17 @@ async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
 
 
 @pytest.mark.external
+@run
+async def test_a_holder_from_before_higher_tokens_is_shown_without_a_token(etcd: Etcd) -> None:
+    """etcd numbers its leases itself, so only revisions show which key is older than the id."""
+    async with connect(etcd.url) as client, client.lock("old") as old:
+        await core_of(client).write(RaiseTokens(old.token + 10**12))
+        async with client.lock("new") as new:
+            assert [(await it.state()).token for it in (new, old)] == [new.token, 0]
+            assert [entry.token for entry in await client.locks()] == [new.token, 0]
+
+
+@pytest.mark.external
 def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None:
     """A script calls `asyncio.run` for each task, and etcd is replaced between two of them."""
     client = connect(etcd.url)

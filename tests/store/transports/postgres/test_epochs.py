@@ -339,6 +339,29 @@ async def test_others_see_the_token_that_a_holder_has_across_clean_restarts(worl
 
 
 @simulate(seeds=1)
+async def test_after_a_failover_nobody_sees_a_token_that_the_holder_lacks(world: World) -> None:
+    """A stream that has seen the token keeps it. A later reader cannot tell it any more."""
+    with database(world) as server:
+        holder, observer = await started(world, "holder", "observer")
+        followed: list[int] = []
+
+        async def follow() -> None:
+            async for state in observer.client.lock("it").changes():
+                followed.append(state.token)  # noqa: PERF401 (the loop never ends)
+
+        lock, token = await holder.acquire(GRACE_S)
+        following = observer(follow)
+        await asyncio.sleep(0.5)
+        fail_over(world, server, server.tables.backup())
+        await asyncio.sleep(GRACE_S)
+        assert await holder.holds(lock)
+        state = await observer(observer.client.lock("it").state)
+        (entry,) = await observer(observer.client.locks)
+        following.cancel()
+        assert (state.holder, state.token, entry.token, followed) == (entry.holder, 0, 0, [token])
+
+
+@simulate(seeds=1)
 async def test_a_client_learns_the_new_id_although_its_connection_has_lasted(world: World) -> None:
     """Behind a pooler, a process may see nothing of a restart but another one's resumption."""
     with database(world) as server:

@@ -16,7 +16,7 @@ from quorate.recipes.jobs.status import STABLE_S, JobKind, JobStatus, ShardStatu
 from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState, as_datetime
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import name_in
-from quorate.recipes.locks.holder_tokens import granting_id, token_of
+from quorate.recipes.locks.holder_tokens import token_of
 from quorate.recipes.locks.queue_entries import holder_in
 from quorate.store.api.items import Item
 
@@ -114,8 +114,8 @@ class _Observer:
 
     def _run_of(self, key: Item, store_id: int) -> DueRun | None:
         """Return the run of the lock's holder. The attempt of a former holder does not count."""
-        run = self._state.run_of(token_of(key, granting_id(self._core, key, store_id)))
-        if run is None and key.lease < store_id:
+        run = self._state.run_of(token_of(self._core, key, store_id))
+        if run is None and self._core.target.predates_id(key, store_id):
             # The holder has outlasted a failover, after which its token cannot be derived from the
             # store's id. A singleton would otherwise seem to be locked out by its own worker.
             holder = str(holder_in(key.value))

@@ -40,6 +40,7 @@ class StoreIdentity:
 
     Attributes:
         store_id: The id; 0 until the first connection, or if the client's user cannot get one.
+        id_revision: The revision at which the store got that id.
         is_outdated: Whether the store has lost writes, and the id has not been loaded since.
         revision: The highest revision that this store has reported.
         loss_notice: Rejects one request after each such loss.
@@ -47,6 +48,7 @@ class StoreIdentity:
 
     def __init__(self, name: str) -> None:
         self.store_id = 0
+        self.id_revision = 0
         self.is_outdated = False
         self.revision = 0
         self.loss_notice = LossNotice("etcd was restored or replaced")
@@ -147,6 +149,7 @@ class StoreIdentity:
             wanted = function(stored if is_valid else initial_id)
             if wanted == stored:
                 self.store_id = stored
+                self.id_revision = found.kvs[0].mod_revision
                 self.revision = header.revision
                 self._initial_id = initial_id
                 return

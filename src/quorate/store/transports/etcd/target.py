@@ -2,6 +2,8 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.store.api.errors import Unsupported
+from quorate.store.api.items import Item
 from quorate.store.api.limits import ETCD_USABLE_SHARE
 from quorate.store.etcd import require_extra
 from quorate.store.health.problems import HealthReason
@@ -69,3 +71,12 @@ class EtcdCluster(StoreTarget):
 
         self._identity = self._identity or StoreIdentity(self.name)
         return EtcdTransport(self.url, self._identity)
+
+    def predates_id(self, item: Item, store_id: int) -> bool:
+        return self._identity is None or item.create_revision < self._identity.id_revision
+
+    def check_dashboard(self) -> None:
+        raise Unsupported(
+            "the dashboard requires a folder, a store in PostgreSQL or a Quorate cluster, got "
+            f"{self.name}; use `quorate status`, `quorate jobs` and `quorate locks`"
+        )

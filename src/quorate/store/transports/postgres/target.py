@@ -117,9 +117,6 @@ class PostgresDatabase(StoreTarget):
             "store. A store is created by the first program that uses it, or by `quorate restore`"
         )
 
-    def check_dashboard(self) -> None:
-        pass
-
     def unsupported(self, action: str) -> Unsupported:
         return Unsupported(
             f"{action} requires a Quorate cluster, got {self.name}; a store in PostgreSQL has no "
