@@ -14,7 +14,7 @@ is compiled to a tree of converters, which check a value and convert it to and f
 - `schema`, `description`: the schema that is stored with data, and that of this release.
 - `compatibility`, `json_forms`: whether and how a release reads the data of other releases.
 - `plain_data`, `migrated_data`: what data means without its classes, and after a migration.
-- `argument_digest`, `argument_classes`: what an idempotency key compares.
+- `argument_digest`, `argument_classes`, `protobuf_maps`: what an idempotency key compares.
 - `schema_check`: whether edited data fits its schema.
 - `schema_changes`: the public decorator with which a class declares renames and migrations.
 

@@ -21,6 +21,7 @@ from types import FunctionType, MappingProxyType, ModuleType
 from typing import Any, NamedTuple
 
 from quorate.errors import KeyReused
+from quorate.recipes.codec import protobuf_maps
 from quorate.recipes.codec.argument_classes import ABSENT, ArgumentClass, argument_class
 
 _DIGEST_BYTES = 5
@@ -170,6 +171,8 @@ class _Writer:
             is_named = code.co_name != "<lambda>"
             body = () if is_named else (code.co_code, code.co_consts, code.co_names)
             return code.co_qualname, body, cells, value.__defaults__, value.__kwdefaults__
+        if protobuf_maps.is_message(value) and (data := protobuf_maps.split_maps(value)):
+            return data
         if "numpy.ndarray" in kind.bases:
             value = value.copy(order="C")  # the order in memory is no data
         reduce = copyreg.dispatch_table.get(type(value))
