@@ -220,6 +220,10 @@ class Sweeps:
         self.loads = load.call_count if acquire.called else None
         return delay_s
 
+    async def reclaim(self, urgency: reclamation.Urgency, timeout_s: float = 5) -> bool:
+        """Take part in the sweep as a call does, and return whether any space was freed."""
+        return await self._sweeper.reclaim(self._core, timeout_s, urgency)
+
 
 async def make_calls(site: Site, names: str) -> None:
     """Make one call of each object. Each letter is a name."""
@@ -550,7 +554,7 @@ async def test_a_call_in_a_full_store_frees_what_a_background_sweep_has_left(sit
     await leave_large_objects(site, "a", 300_000, 2)
     await (sweeps := Sweeps(site)).run(free_bytes=0)
     assert sweeps.loads == 0
-    assert await sweeps._sweeper.reclaim(site.log.core, 5, reclamation.Urgency.FULL_STORE)
+    assert await sweeps.reclaim(reclamation.Urgency.FULL_STORE)
 
 
 @on_site
@@ -594,7 +598,7 @@ async def test_the_background_finishes_the_sweep_of_a_call_at_once(site: Site) -
     await make_calls(site, "a")
     await asyncio.sleep(2 * reclamation.DELAY_MIN_S)
     site.intercept_once(ClientCore, "page", delayed(0.3))
-    assert not await sweeps._sweeper.reclaim(site.log.core, 0.2, reclamation.Urgency.FULL_STORE)
+    assert not await sweeps.reclaim(reclamation.Urgency.FULL_STORE, 0.2)
     await sweeps.run(0)
     assert sweeps.loads == 1
 
@@ -629,3 +633,60 @@ async def test_a_waiting_writer_without_parts_is_not_garbage(site: Site) -> None
     document = copy_of(bank).document
     assert document.queue
     assert document.expiries() == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("urgency", "others"),
+    [
+        pytest.param("NEW_KEY", [], id="new-key-beside-the-background"),
+        pytest.param("FULL_STORE", [], id="full-store-beside-the-background"),
+        pytest.param("FULL_STORE", ["NEW_KEY"], id="beside-less-urgent-calls"),
+        pytest.param("NEW_KEY", ["FULL_STORE", "NEW_KEY"], id="beside-all-kinds-of-calls"),
+    ],
+)
+def test_a_call_does_not_take_turns_with_other_sweepers_until_its_timeout(
+    urgency: str, others: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A background sweep of objects without garbage has just begun, and other calls keep arriving.
+
+    Who takes the last step depends on the number of objects. A sweep of four takes a few
+    milliseconds, and the call has five seconds.
+    """
+
+    async def work(site: Site) -> None:
+        async def keep_calling(name: str) -> None:
+            while True:
+                await sweeps.reclaim(reclamation.Urgency[name])
+                await asyncio.sleep(0.0001)
+
+        site.patch(reclamation, "STEP_OBJECTS", 1)
+        for name in "abcd":
+            await site.client.create_object(name, Bank())
+            sweeps = Sweeps(site)
+            await asyncio.sleep(2 * reclamation.LEASE_RETRY_S)
+            background = asyncio.create_task(sweeps.run(0))
+            with spy(reclamation, "listed_objects") as listing:
+                while not listing.called:
+                    await asyncio.sleep(0.0001)
+            calls = [asyncio.create_task(keep_calling(it)) for it in others]
+            began_at = time.monotonic()
+            await sweeps.reclaim(reclamation.Urgency[urgency])
+            assert time.monotonic() - began_at < 0.5
+            for call in calls:
+                call.cancel()
+            await background
+
+    on_site(work)(monkeypatch)
+
+
+@on_site
+async def test_a_sweep_that_is_left_to_another_process_does_not_prolong_a_call(site: Site) -> None:
+    """The call's sweep takes a second, during which the background task finds the lease taken."""
+    await site.client.create_object("a", Bank())
+    assert await SweepLease(site.log.core, "").acquire()
+    sweeps = Sweeps(site)
+    site.intercept_once(MachineLog, "read_manifest", delayed(1))
+    with spy(reclamation, "listed_objects") as listing:
+        await asyncio.gather(sweeps.reclaim(reclamation.Urgency.NEW_KEY), sweeps.run(0.5))
+    assert listing.call_count == 1
