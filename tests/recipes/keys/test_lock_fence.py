@@ -497,7 +497,8 @@ async def fill(client: AsyncClient, count: int) -> None:
 @pytest.mark.usefixtures("small_limit")
 @on_site
 async def test_the_largest_deletion_works_inside_two_fences(site: Site) -> None:
-    """Without a limit, 11 keys are too many, as they are outside a fence, and 10 are not."""
+    """A full batch works, as it does outside a fence. Without a limit, a range must fit into one
+    revision together with the fences, and is otherwise left whole."""
     client = site.client
     await fill(client, 23)
     with (await held_lock(site)).fenced(), (await held_lock(site, "other")).fenced():
@@ -507,12 +508,14 @@ async def test_the_largest_deletion_works_inside_two_fences(site: Site) -> None:
             3,
             0,
         ]
-        await fill(client, 11)
+        await fill(client, 10)
         for prefix, limit in ("old/", None), ("old/", 11), ("", None):
-            with pytest.raises(quorate.InvalidArgument):
+            with pytest.raises(quorate.InvalidArgument, match="limit"):
                 await client.delete_range(prefix=prefix, limit=limit)
-        await client.delete("old/00")
-        assert await client.delete_range(prefix="") == 10
+        assert await client.delete_range(prefix="old/", limit=2) == 2
+        before = (await client.info()).revision
+        assert await client.delete_range(prefix="old/") == 8
+        assert (await client.info()).revision == before + 1
 
 
 @pytest.mark.usefixtures("small_limit")
@@ -520,13 +523,14 @@ async def test_the_largest_deletion_works_inside_two_fences(site: Site) -> None:
 async def test_the_largest_deletion_works_around_the_reserved_keys(site: Site) -> None:
     """Nine keys lie before `quorate/` and one after, so the client sends a transaction. A result
     of 9 would end a loop that repeats the deletion while it returns its limit."""
-    for limit in None, 10:
-        await fill(site.client, 9)
-        await site.client.put("z", "")
-        assert await site.client.delete_range(prefix="", limit=limit) == 10
+    await fill(site.client, 9)
+    await site.client.put("z", "")
+    with pytest.raises(quorate.InvalidArgument):  # the split counts as a key
+        await site.client.delete_range(prefix="")
+    assert await site.client.delete_range(prefix="", limit=10) == 10
 
     await fill(site.client, 10)
-    command = quorate.KeyRange(prefix="").delete(previous=True)  # as `quorate del --previous` sends
+    command = quorate.KeyRange(prefix="").delete(previous=True, limit=10)  # `quorate del`
     result = await deletions.write_sparing_reserved(core_of(site.client), command, None)
     assert len(result.previous) == 10
 
@@ -545,7 +549,7 @@ async def test_a_lock_that_is_lost_between_the_halves_of_a_deletion_stops_it(sit
     write = deletions._write
     site.patch(deletions, "_write", break_after_first_half)
     with (await held_lock(site)).fenced(), pytest.raises(OutcomeUnknown):
-        await site.client.delete_range(prefix="old/")
+        await site.client.delete_range(prefix="old/", limit=10)
     assert await site.client.count(prefix="old/") == 5
 
 
