@@ -78,6 +78,7 @@ def generate(blocking_file: Path) -> str:
     )
     marker_line = handwritten.count("\n")
     existing = {method.name: method for method in _public_methods(blocking)}
+    twin_globals = _globals(ast.parse(twin_text), twin_file)
 
     methods = []
     for method in _public_methods(twin):
@@ -86,7 +87,7 @@ def generate(blocking_file: Path) -> str:
             continue
         body = "" if old is None else _split(old_text, old)[1]
         if not body.startswith(CUSTOM):
-            lines = [*_early_imports(method), _forwarding_statement(method)]
+            lines = [*_early_imports(method, twin_globals), _forwarding_statement(method)]
             body = "".join(f"        {line}\n" for line in lines)
         elif old is not None and (unused := _unused_parameters(method, old.body)):
             sys.exit(
@@ -133,12 +134,15 @@ def translate(text: str) -> str:
     return text
 
 
-def _early_imports(method: ast.FunctionDef | ast.AsyncFunctionDef) -> Iterator[str]:
-    """Repeat a coroutine's imports, so that the caller's thread loads them; see `loop_thread`."""
+def _early_imports(
+    method: ast.FunctionDef | ast.AsyncFunctionDef, imports: dict[str, str]
+) -> Iterator[str]:
+    """Repeat a coroutine's lazy imports, so that the caller loads them; see `loop_thread`."""
     if isinstance(method, ast.AsyncFunctionDef):
-        for node in method.body:
-            if isinstance(node, ast.ImportFrom):
-                yield f"{ast.unparse(node)}  # noqa: F401"
+        nodes = (node for step in method.body for node in ast.walk(step))
+        for name in sorted({node.id for node in nodes if isinstance(node, ast.Name)}):
+            if (statement := imports.get(name, "")).startswith("lazy "):
+                yield f"{statement.removeprefix('lazy ')}  # noqa: F401"
 
 
 def _forwarding_statement(method: ast.FunctionDef | ast.AsyncFunctionDef) -> str:

@@ -48,7 +48,7 @@ def is_interruption(frame: FrameType) -> bool:
     Python runs those in the middle of any code, so the frame below has not called them.
     """
     code = frame.f_code
-    if code.co_flags & inspect.CO_GENERATOR and _is_closing_generator():
+    if code.co_flags & inspect.CO_GENERATOR and _is_closing_generator(frame):
         return True
     for argument in map(frame.f_locals.get, code.co_varnames[: code.co_argcount]):
         if type(argument) is weakref.ref and argument() is None:  # as for `weakref.finalize`
@@ -58,12 +58,13 @@ def is_interruption(frame: FrameType) -> bool:
     return code.co_name == "__del__" or _is_signal_handler(frame)
 
 
-def _is_closing_generator() -> bool:
-    """Check whether GeneratorExit is being handled, as when a generator is garbage-collected."""
+def _is_closing_generator(frame: FrameType) -> bool:
+    """Check whether a generator is handling GeneratorExit, as when it is garbage-collected."""
     error = sys.exception()
     while error is not None and not isinstance(error, GeneratorExit):
         error = error.__context__
-    return error is not None
+    # The cleanup of a generator may run others, which were called in the ordinary way.
+    return error is not None and frame in dict(traceback.walk_tb(error.__traceback__))
 
 
 def _is_signal_handler(frame: FrameType) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator
 from typing import Self
 
+from quorate.recipes.keys.transaction import reject_object_read
 from quorate.recipes.objects.object_change import ObjectChange
 lazy from quorate.recipes.objects.change_feed import ChangeFeed
 lazy from quorate.recipes.objects.object_copy import ObjectCopy
@@ -31,6 +32,7 @@ class AsyncObjectChanges[T](AsyncIterator[ObjectChange[T]]):
         self._is_closed = False
 
     async def __anext__(self) -> ObjectChange[T]:
+        reject_object_read(self._handle.log.core)
         copy = None if self._is_closed else await self._copy()
         if copy is None or self._is_closed:
             raise StopAsyncIteration

@@ -288,6 +288,6 @@ def test_a_command_that_uses_its_client_is_told_not_to(endpoints: str) -> None:
             client.put("sent", "yes")
 
     with Client(endpoints, timeout=30) as client:
-        with pytest.raises(UsageError, match="A command or a read function must not use"):
+        with pytest.raises(UsageError):
             client.replicated("notifier", Notifier).call(Notifier.notify)
         assert client.get("sent") is None

@@ -1,19 +1,17 @@
-"""Which keys the commit of an atomic function checks, once the function has read and written.
+"""Which keys the commit of an atomic function checks, after reads through the client.
 
-The store begins with the keys k2, k4, k6 and z. Only k6 has a lease.
+The store begins with the keys k2, k4, k6 and z.
 """
 
-import asyncio
 from types import SimpleNamespace
 
 import pytest
 
-from quorate import InvalidArgument, Item, Key, KeyRange, Unavailable
+from quorate import InvalidArgument, Item, Key, Unavailable
 from quorate.recipes.keys import client_reads
 from quorate.recipes.keys.client_reads import ClientReads
 from quorate.recipes.keys.core import ClientCore
-from quorate.store.api.messages import Put, Range
-from quorate.store.api.results import WriteResult
+from quorate.store.api.messages import Range
 from quorate.store.state import transaction
 from support.recipes.objects import on_site
 
@@ -40,15 +38,12 @@ def commit_puts(key):
     return step
 
 
-def revoke(stage):
-    return stage.lease.revoke()
-
-
-async def watch_own_put(stage):
+async def watch_rival_put(stage):
     async with stage.client.watch("k") as changes:
         await anext(changes)
-        await stage.client.put("k1", "")
-        await anext(changes)
+        if stage.attempts == 1:
+            await stage.rival.put("k1", "")
+            await anext(changes)
 
 
 async def attempts_of(site, *steps):
@@ -62,63 +57,25 @@ async def attempts_of(site, *steps):
         for step in steps:
             await step(stage)
 
-    async with site.client.lease(600) as stage.lease:
-        puts = [Key(key).put("0") for key in ("k2", "k4", "z")]
-        await site.client.txn(then=[*puts, Key("k6").put("0", lease=stage.lease)])
-        await function()
+    await site.client.txn(then=[Key(key).put("0") for key in ("k2", "k4", "k6", "z")])
+    await function()
     return stage.attempts
 
 
 LIST = call("range", prefix="k")
 DONE = commit_puts("done")
-K2_EXISTS = Key("k2").version > 0
 
 REPEATED = {
     "end of an open range": [call("range"), rival_puts("zz")],
-    "read after own put": [call("put", "k2", "1"), LIST, rival_puts("k2")],
     "transaction reads later": [call("get", "k2"), rival_puts("k2"), lambda s: s.t.get("k2", 0)],
-    "swap": [call("swap", "k2", "1"), rival_puts("k2"), commit_puts("k2")],
-    "pop": [call("pop", "k2"), rival_puts("k2"), commit_puts("k2")],
-    "deletion of another key": [call("get", "k4"), call("delete", "k2"), rival_puts("k4")],
-    "revocation of another key": [call("get", "k2"), revoke, rival_puts("k2")],
     "otherwise": [call("txn", Key("k1").version > 0, otherwise=[Key("z").get()]), rival_puts("z")],
-    "condition on a range that begins with a written key": [
-        call("txn", KeyRange("k2", "k5").version > 0, then=[Key("k2").put("1")]),
-        rival_puts("k4"),
-    ],
-    "condition on the first key of a deleted range": [
-        call("txn", K2_EXISTS, then=[KeyRange("k2", "k5").delete()]),
-        rival_puts("k2"),
-        commit_puts("k2"),
-    ],
+    "change in a watch": [watch_rival_put],
 }
 NOT_REPEATED = {
     "open range": [call("range")],
-    "put without a read": [call("put", "k2", "1"), rival_puts("k2"), commit_puts("k2")],
-    "put beyond a range": [call("range", "k1", "k3"), call("put", "k6", "1")],
-    "put at the end of a range": [
-        call("range", "k1", "k4"),
-        call("put", "k4", "1"),
-        rival_puts("k4"),
-        commit_puts("k4"),
-    ],
-    "deletion of a part": [LIST, call("delete_range", "k4", "k6")],
-    "two deletions": [LIST, call("delete", "k2"), call("delete_range", prefix="k", limit=1)],
-    "deletion around an absent key": [
-        call("get", "k1"),
-        call("get", "k2"),
-        call("delete_range", "k1", "k3"),
-    ],
-    "revocation after get": [call("get", "k6"), revoke],
-    "revocation after range": [LIST, revoke],
-    "revocation after put": [
-        call("get", "k1"),
-        lambda stage: stage.client.put("k1", "", lease=stage.lease.id),
-        revoke,
-        commit_puts("k1"),
-    ],
-    "revocation after update": [call("update", "k6", abs, 0), revoke, commit_puts("k6")],
-    "change in a watch": [watch_own_put],
+    "put without a read": [rival_puts("k2"), commit_puts("k2")],
+    "put into a range": [LIST, commit_puts("k3")],
+    "rival at the end of a range": [call("range", "k1", "k4"), rival_puts("k4")],
 }
 
 
@@ -175,12 +132,6 @@ def test_a_range_beyond_the_limit_is_allowed_only_as_the_sole_read(method, monke
             with pytest.raises(InvalidArgument, match="4 keys"):
                 await attempts_of(site, too_large, step)
 
-        async def read_the_past(stage):
-            revision = await stage.rival.put("z", "")
-            await call(method, "k", "zz", revision=revision)(stage)
-
-        assert await attempts_of(site, read_the_past, DONE) == 1
-
     monkeypatch.setattr(client_reads, "KEYS_MAX", 2)
     on_site(work)(monkeypatch)
 
@@ -190,15 +141,14 @@ async def test_too_many_writes_are_not_blamed_on_reads_that_never_happened(site)
     site.patch(transaction, "KEYS_MAX", 5)
     with pytest.raises(InvalidArgument) as caught:
         await attempts_of(site, *map(commit_puts, "abcdef"))
-    assert "counter" not in str(caught.value)
+    with pytest.raises(InvalidArgument) as direct:
+        await site.client.txn(then=[Key(key).put("1") for key in "abcdef"])
+    assert str(caught.value) == str(direct.value)
 
 
-def test_the_commit_spends_no_comparison_on_a_repeated_key_or_an_empty_span():
-    """Each comparison counts towards the store's limit. The function has read b twice, and has
-    written the first and the last key of its range."""
+def test_the_commit_spends_no_comparison_on_a_repeated_key():
+    """Each comparison counts towards the store's limit. The function has read b twice."""
     reads, item = ClientReads(core=None), Item(b"b", b"", 1, 1, 1)
-    reads.note_range(Range(b"a", b"c\0"), 1, [item])
+    reads.note_range(Range(b"a", b"c"), [item])
     reads.note_key(b"b", item)
-    for key in b"a", b"c":
-        asyncio.run(reads.note_command(Put(key, b""), WriteResult(True, 2), None))
-    assert [(it.key, it.end) for it in reads.comparisons({}, ())] == [(b"a\0", b"c")]
+    assert [(it.key, it.end) for it in reads.comparisons({})] == [(b"a", b"c")]

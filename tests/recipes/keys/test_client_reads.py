@@ -1,20 +1,15 @@
-"""An atomic function may call helpers that read and write through the client."""
+"""An atomic function may call helpers that read through the client."""
 
 import asyncio
-import contextlib
 import itertools
+import logging
+import re
 
 import pytest
 
-from quorate import Compacted, InvalidArgument, Key, KeyRange, Unavailable, UsageError, nested_txn
+from quorate import Compacted, InvalidArgument, Key, KeyRange, Unavailable
 from quorate.recipes.keys.core import ClientCore
 from support.recipes.objects import on_site
-
-
-async def put_twice(client):
-    await client.put("key", "1")
-    await client.put("key", "2")
-
 
 READS = {
     "get": lambda client: client.get("key"),
@@ -22,96 +17,6 @@ READS = {
     "count": lambda client: client.count(prefix="k"),
     "txn": lambda client: client.txn(then=[Key("key").get()]),
 }
-WRITES = {
-    "put": lambda client: client.put("key", "1", ttl=600),
-    "swap": lambda client: client.swap("key", "1"),
-    "compare_and_set": lambda client: client.compare_and_set("key", "0", "1"),
-    "update": lambda client: client.update("key", lambda n: n + 1, 0),
-    "txn": lambda client: client.txn(then=[nested_txn(then=[Key("key").put("1")])]),
-    "twice": put_twice,
-    "delete": lambda client: client.delete("key"),
-    "pop": lambda client: client.pop("key"),
-}
-
-
-@on_site
-async def test_a_write_of_the_function_itself_causes_no_retry(site):
-    """A helper reads and then writes a key. The transaction writes that key, or another one."""
-    client = site.client
-
-    @client.atomic
-    async def change(t, read, write, target):
-        attempts.append(1)
-        await read(client)
-        await write(client)
-        t.put(target, 7)
-
-    pairs = [*itertools.product(READS.values(), WRITES.values())]
-    pairs.append((READS["get"], lambda _: client.delete_range(prefix="k")))
-    for (read, write), target in itertools.product(pairs, ["key", "other"]):
-        attempts = []
-        await client.put("key", "0")
-        await change(read, write, target)
-        assert (len(attempts), (await client.get(target)).value) == (1, b"7")
-
-
-@on_site
-async def test_a_write_of_a_key_that_the_transaction_has_read_is_rejected(site):
-    """The write would fail the commit of each attempt. It is rejected before it is sent."""
-    client = site.client
-
-    @client.atomic
-    async def bypass(t, write):
-        await t.get("key", 0)
-        await write(client)
-
-    await client.put("key", "0")
-    for write in WRITES.values():
-        with pytest.raises(UsageError, match=r"t\.put"):
-            await bypass(write)
-    assert (await client.get("key")).version == 1
-
-
-@on_site
-async def test_a_balance_that_a_helper_has_created_loses_no_deposit(site):
-    """A rival deposits 50 after the helper has opened the account with 100."""
-    client, rival = site.client, site.new_client()
-
-    @client.atomic
-    async def deposit(t, read, rivals):
-        await read(client)
-        if rivals:
-            await client.put("key", str(balance := 100))
-            await rivals.pop().put("key", "150")
-        else:
-            balance = int((await client.get("key")).value)
-        t.put("key", balance + 1)
-
-    for read in READS.values():
-        await deposit(read, [rival])
-        assert (await client.pop("key")).value == b"151"
-
-
-@on_site
-async def test_only_a_read_after_the_write_of_a_cache_is_checked(site):
-    """A rival replaces the cache. If that always caused a retry, two helpers that write the key
-    in every attempt could keep each other from committing."""
-    client, rival = site.client, site.new_client()
-
-    @client.atomic
-    async def convert(t, reads_again, rivals):
-        seen.append(await client.get("rate"))
-        await client.put("rate", "3")
-        if reads_again:
-            await client.get("rate")
-        if rivals:
-            await rivals.pop().put("rate", "4")
-        t.put("balance", 15)
-
-    for reads_again, attempts in (False, 1), (True, 2):
-        seen = []
-        await convert(reads_again, [rival])
-        assert len(seen) == attempts
 
 
 async def first_snapshot(client):
@@ -121,11 +26,6 @@ async def first_snapshot(client):
 
 async def open_mirror(client):
     (await client.mirror("k", dict[str, int])).close()
-
-
-async def rejected_update(client):
-    with contextlib.suppress(ZeroDivisionError):
-        await client.update("k2", lambda n: n // 0, 0)
 
 
 K = KeyRange(prefix="k")
@@ -142,16 +42,10 @@ EXTENTS = {
     "reversed limit": (lambda client: client.range(prefix="k", limit=2, reverse=True), "4567"),
     "unreached limit": (lambda client: client.range(prefix="k", limit=4), "1234567"),
     "count": (lambda client: client.count(prefix="k"), "1234567"),
-    "past count": (lambda client: client.count(prefix="k", revision=1), ""),
-    "past range": (lambda client: client.range(prefix="k", revision=1), ""),
     "txn count": (lambda client: client.txn(then=[K.count()]), "1234567"),
     "txn limit": (lambda client: client.txn(then=[K.get(limit=1)]), "1234"),  # `more` tells of k4
     "txn condition": (lambda client: client.txn(Key("k2").version > 0), "2"),
     "txn range condition": (lambda client: client.txn(K.version == 0), "1234567"),
-    "writing txn": (lambda client: client.txn(then=[K.get(), Key("k4").put("1")]), "123567"),
-    "failed compare_and_set": (lambda client: client.compare_and_set("k2", None, "1"), "2"),
-    "failed update": (rejected_update, "2"),
-    "empty pop": (lambda client: client.pop("k3"), "3"),
     "watch": (first_snapshot, "1234567"),
     "mirror": (open_mirror, "1234567"),
 }
@@ -175,6 +69,8 @@ async def attempts_of(client, read, interfere=None, *, writes=True):
             await interfere()
         if writes:
             t.put("done", 1)
+        else:
+            await t.get("done", 0)  # a single read would need no check
 
     await function()
     return attempts
@@ -216,54 +112,79 @@ async def test_a_key_that_appears_between_two_reads_causes_a_retry_although_it_i
 
 
 @on_site
-async def test_a_deletion_that_finds_nothing_does_not_hide_the_deletion_of_a_rival(site):
-    """Two workers have listed the same task. The one that comes too late to delete it is repeated.
-    A deletion with a limit likewise leaves the keys that it has spared checked."""
-    client, rival = site.client, site.new_client()
-    for delete in lambda: client.delete("k2"), lambda: client.delete_range(prefix="k", limit=1):
-        await fill(client, ["k1", "k2"])
+async def test_the_lock_and_the_lease_of_the_function_itself_cause_no_retry(site):
+    """The function lists all keys while it holds a lock, which it releases before its commit."""
 
-        async def interfere(delete=delete):
-            await rival.delete("k2")
-            await delete()
+    async def in_a_lock(client):
+        async with client.lock("all"), client.lease(60):
+            await client.range()
 
-        assert await attempts_of(client, READS["range"], interfere) == 2
+    assert await attempts_of(site.client, in_a_lock) == 1
 
 
 @on_site
-async def test_no_other_effect_of_the_function_itself_causes_a_retry(site):
-    """Each function changes what it has read in every attempt, so a retry would never end."""
+async def test_a_single_read_without_a_write_is_never_repeated(site):
+    """A rival changes the keys in each attempt. One request shows one state, whatever its parts."""
+    client, rival = site.client, site.new_client()
 
-    async def in_a_lock(client):
-        async with client.lock("all"):
-            await client.range()
+    @client.atomic
+    async def audit(t, read):
+        attempts.append(1)
+        assert len(attempts) == 1
+        await (read(client) if read else t.get("k2", 0))
+        await fill(rival, ["k2", "k3", "k4"])
 
-    async def in_a_lease(client):
-        async with client.lease(60) as lease:
-            await client.put("k1", "", lease=lease)
-            await client.get("k1")
-            await client.count(prefix="k")
+    for read in None, *(read for read, _ in EXTENTS.values()), count_if_present:
+        attempts = []
+        await audit(read)
 
-    async def concurrently(client):
-        async def delayed(send):
-            page = await send()
-            await asyncio.sleep(2)
-            return page
 
-        async def put_soon():  # after the count is read, but before its response has arrived
-            await asyncio.sleep(1)
-            await client.put("k1", "")
+async def count_if_present(client):
+    await client.txn(Key("k2").version > 0, then=[K.count(), Key("k4").get()])
 
-        site.intercept_once(ClientCore, "page", delayed)
-        await asyncio.gather(client.count(prefix="k"), put_soon())
 
-    async def emptied(client):
-        await fill(client, ["k1", "k2"])
-        await client.count(prefix="k")
-        await client.delete_range(prefix="k")
+@on_site
+async def test_a_function_that_keeps_conflicting_names_the_key_or_range_once(site):
+    """Each attempt takes a second, in which a rival writes. The function also reads a key that
+    nobody changes, which must not be blamed. 15 conflicts are too few for a report, and 45 get one.
+    """
+    client, rival = site.client, site.new_client()
+    lines = []
+    site.patch(logging.getLogger("quorate"), "handlers", [handler := logging.Handler()])
+    handler.emit = lambda record: lines.append(record.getMessage())
 
-    for function in in_a_lock, in_a_lease, concurrently, emptied:
-        assert await attempts_of(site.client, function) == 1, function
+    @client.atomic
+    async def slow_report(t, read, disturb, conflicts):
+        await t.get("calm", 0)
+        await read()
+        await asyncio.sleep(1)
+        if next(conflicts, False):
+            await disturb()
+        t.put("report", 1)
+
+    def put():
+        return rival.put("busy/1", "")
+
+    def append_key():  # moves the start of a reversed page
+        return rival.put(f"busy/{next(numbers)}", "")
+
+    numbers = itertools.count(100)
+    for read, disturb, named in (
+        (lambda: client.get("busy/1"), put, "'busy/1'"),
+        (lambda: client.count(prefix="busy/"), put, "'busy/' .*'busy0'"),
+        (
+            lambda: client.range(prefix="busy/", limit=1, reverse=True),
+            append_key,
+            "'busy/' .*'busy0'",
+        ),
+    ):
+        await slow_report(read, disturb, itertools.repeat(True, 15))
+        assert not lines
+        await slow_report(read, disturb, itertools.repeat(True, 45))
+        line = lines.pop()
+        assert re.search(f"slow_report .*{named}", line)
+        assert "calm" not in line
+        assert not lines
 
 
 @on_site
@@ -328,4 +249,6 @@ async def test_an_invalid_write_is_not_blamed_on_the_reads(site):
 
     with pytest.raises(InvalidArgument) as caught:
         await function()
-    assert "counter" not in str(caught.value)
+    with pytest.raises(InvalidArgument) as direct:
+        await site.client.put("", "1")
+    assert str(caught.value) == str(direct.value)

@@ -97,17 +97,21 @@ def test_a_read_function_cannot_make_a_call_on_its_own_object(
         lambda _: other.read_local(lambda _: bank.call(TransferBank.transfer)),
         lambda _: [*(bank.call(TransferBank.transfer) for _ in range(1))],
     ):
-        with pytest.raises(quorate.UsageError, match="after the read has returned"):
+        with pytest.raises(quorate.UsageError):
             getattr(bank, read)(call)
     assert bank.read(lambda state: state.transfers) == 1
 
 
-def test_a_read_function_can_read_and_can_call_another_object(
+def test_a_read_function_can_read_and_can_make_a_keyed_call_on_another_object(
     client: quorate.Client, bank: Any
 ) -> None:
     """Neither commits anything to the object that is being read, so the function runs once."""
     with client.replicated("counted", Bank) as other:
-        assert bank.read(lambda _: other.call(Bank.deposit, "a", bank.read(Bank.balance, "b"))) == 1
+
+        def deposit(_: Bank) -> int:
+            return other.call_idempotent("once", Bank.deposit, "a", bank.read(Bank.balance, "b"))
+
+        assert bank.read(deposit) == 1
 
 
 def by_signal(call: Callable[[], None]) -> None:

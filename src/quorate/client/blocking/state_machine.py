@@ -94,6 +94,7 @@ class ReplicatedMachine[S: StateMachine](AssignmentGuard):
             The function's result.
 
         Raises:
+            UsageError: If the caller is an atomic function, whose commit could not check the read.
             RequestFailed: If the store was not reached in time, or this copy has stopped.
 
         Example:

@@ -41,11 +41,11 @@ import msgspec
 from quorate._util.decoding import decode_json
 from quorate.client.blocking.client import Client
 from quorate.client.operations import Condition, Key
-from quorate.recipes.keys.lock_fence import without_fences
+from quorate.recipes.keys.lock_fence import detached
 from quorate.recipes.keys.names import key_prefix
 from quorate.sql.two_phase.ids import DEFAULT_LOG, TransactionId, log_tag
 from quorate.store.api.errors import WrongStore
-from quorate.store.api.items import Item
+from quorate.store.api.items import Item, Items
 from quorate.store.api.key_layout import DECISION_LOG_PREFIX
 from quorate.store.api.messages import Operation
 from quorate.store.api.results import WriteResult
@@ -231,7 +231,7 @@ class DecisionLog:
         """Return the counters that were created in this store, and not before a restore."""
         ids = self._learn_store_id(), *self._complete_ids()
         prefixes = tuple(f"{self._prefix}{id:x}.".encode() for id in ids)
-        return [it for it in self._client.range(prefix=self._prefix) if it.key.startswith(prefixes)]
+        return [it for it in self._range(prefix=self._prefix) if it.key.startswith(prefixes)]
 
     def close(self, item: Item, store_id: int) -> None:
         """Make a counter's count final, unless the counter has changed since `item` was read."""
@@ -246,13 +246,13 @@ class DecisionLog:
 
     def delete(self, item: Item, store_id: int) -> None:
         """Delete a closed counter. See `GarbageCollector` for when that is safe."""
-        without_fences(self._client.delete, item.key, store_id=self._successor(store_id))
+        detached(self._client.delete, item.key, store_id=self._successor(store_id))
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
         key = self._prefix + id.counter_name
         # This read must be linearizable. A stale one could miss the counter, and recovery would
         # then roll back a branch of a committed transaction.
-        items = self._client.range(key, key + "\0")  # unlike `get`, this returns the store id
+        items = self._range(key, key + "\0")  # unlike `get`, this returns the store id
         self._read_from_id = items.store_id
         item = items[0] if items else None
         record = CounterRecord.of(item) if item else None
@@ -270,7 +270,7 @@ class DecisionLog:
 
     def _read_adoption(self, id: TransactionId) -> Decision:
         key = self._adoption_key(id)
-        items = self._client.range(key, key + "\0")
+        items = self._range(key, key + "\0")
         return _ADOPTIONS.get(items[0].value if items else b"", Decision.FOREIGN)
 
     def _adoption_key(self, id: TransactionId) -> str:
@@ -310,12 +310,16 @@ class DecisionLog:
             self._store_id = 0
             raise
 
+    def _range(self, *bounds: str, prefix: str | None = None) -> Items:
+        # An atomic function around a keyed transaction would conflict with its changes of the log.
+        return detached(self._client.range, *bounds, prefix=prefix)
+
     def _txn(
         self, *conditions: Condition, then: list[Operation], store_id: int | None = None
     ) -> WriteResult:
         # The caller may be in a block of `lock.fenced()`. If that rejected a decision, and then the
         # closing of its counter, the branches would stay prepared and would keep their row locks.
-        return without_fences(self._client.txn, *conditions, then=then, store_id=store_id)
+        return detached(self._client.txn, *conditions, then=then, store_id=store_id)
 
     def _learn_store_id(self) -> int:
         # A new store gets its id with its first write.
