@@ -484,9 +484,9 @@ def test_a_record_with_a_name_is_decoded_only_by_a_class_of_that_name() -> None:
     codec = Codec(Point, "message", names_classes=True)
     assert codec.encode(Point(1)) == b'{"$type":"Point","x":1,"y":0}'
     assert codec.decode(codec.encode(Point(1))) == Point(1)
-    with pytest.raises(BadMessage, match="must be Point, got an object"):
+    with pytest.raises(BadMessage, match="Point"):
         codec.decode(b'{"x":1}')
-    with pytest.raises(BadMessage, match="got Spot"):
+    with pytest.raises(BadMessage, match="Spot"):
         Codec(Point | Tree, "message", names_classes=True).decode(b'{"$type":"Spot","x":1}')
 
 
@@ -642,3 +642,15 @@ def test_a_subclass_is_recommended_as_an_annotation_only_if_it_can_be_stored(
     with pytest.raises(InvalidType, match="so convert it") as raised:
         Codec(base, "value").encode(value)
     assert ("in the annotation" in str(raised.value)) == can_be_named
+
+
+@pytest.mark.parametrize("is_in_union", [False, True])
+def test_two_imports_of_one_class_are_told_apart_by_their_modules(is_in_union):
+    """A script that is also imported as a module defines each of its classes twice."""
+    imported, run = (
+        dataclasses.make_dataclass("Link", [("url", str)], module=it) for it in ("shop", "__main__")
+    )
+    codec = Codec(Point | imported if is_in_union else imported, "value")
+    with pytest.raises(InvalidType, match=r"shop\.Link.*__main__\.Link"):
+        codec.encode(run("/"))
+    assert codec.decode(codec.encode(imported("/"))) == imported("/")

@@ -190,6 +190,10 @@ class Converter(abc.ABC):
     def wrong_value(self, value: object) -> Mismatch:
         """Return the error for a value whose class is not admitted."""
         cls = type(value)
+        if twin := next((it for it in self.classes if it.__qualname__ == cls.__qualname__), None):
+            wanted, got = (f"{it.__module__}.{it.__qualname__}" for it in (twin, cls))
+            remedy = "use the same import of the class everywhere, and do not reload its module"
+            return Mismatch(f"must be {wanted}, got another class, {got}; {remedy}")
         remedy = "convert the value, or change the annotation"
         if cls is defaultdict:
             remedy = "annotate it as defaultdict[..., ...], or convert it with dict()"
