@@ -473,12 +473,23 @@ async def test_only_its_own_batch_in_the_stream_confirms_a_send(site: Site) -> N
 
 @on_site
 async def test_unread_views_count_against_the_limit(site: Site) -> None:
-    site.patch(inbox, "UNREAD_BYTES_MAX", 2 * inbox.ENTRY_BYTES)
+    site.patch(inbox, "UNREAD_BYTES_MAX", 3 * inbox.ENTRY_BYTES)
     ada = await join(site, "ada")
     for name in "bcd":
         await join(site, name, None)
     await asyncio.sleep(1)
     assert (await unread(ada))[:4] == [["ada"], ["ada", "b"], ["ada", "b", "c"], quorate.Overloaded]
+
+
+@on_site
+async def test_the_info_of_a_member_in_an_unread_view_counts_against_the_limit(site: Site) -> None:
+    """Each name has 6,000 characters, so two of them exceed the limit. Short names would not."""
+    site.patch(inbox, "UNREAD_BYTES_MAX", 10_000)
+    ada = await join(site, "ada")
+    for letter in "bcd":
+        await join(site, letter * 6_000, None)
+    await asyncio.sleep(1)
+    assert (await unread(ada))[3] is quorate.Overloaded
 
 
 @on_site

@@ -42,7 +42,7 @@ class Inbox:
         self.has_read_exclusion.set()
         self._codec = codec
         self._health = health
-        self._unread = deque[_Unread]()
+        self._unread = deque[tuple[_Unread, int]]()  # each with its size
         self._unread_bytes = 0
         self._decoded = deque[GroupEvent | InvalidType]([first])
         self._is_rejoining = False
@@ -69,8 +69,9 @@ class Inbox:
         self._append(Excluded(cause))
 
     def _append(self, entry: _Unread) -> None:
-        self._unread.append(entry)
-        self._unread_bytes += _size_bytes(entry)
+        size_bytes = _size_bytes(entry)
+        self._unread.append((entry, size_bytes))
+        self._unread_bytes += size_bytes
         self._changed.set()
 
     def fail(self, error: Exception) -> None:
@@ -103,8 +104,8 @@ class Inbox:
                     await self._changed.wait()
 
     def _advance(self) -> None:
-        entry = self._unread.popleft()
-        self._unread_bytes -= _size_bytes(entry)
+        entry, size_bytes = self._unread.popleft()
+        self._unread_bytes -= size_bytes
         if self._unread_bytes < WARNING_FRACTION / 2 * UNREAD_BYTES_MAX:
             self._health.recover()
         match entry:
@@ -144,4 +145,8 @@ def _undecodable(sender: GroupMember, error: Exception) -> InvalidType:
 def _size_bytes(entry: _Unread) -> int:
     if isinstance(entry, MessageBatch):
         return ENTRY_BYTES + len(entry.encoded)
-    return ENTRY_BYTES * len(entry.members) if isinstance(entry, GroupView) else 0
+    if isinstance(entry, Excluded):
+        return 0
+    # All views share a member's `info`, so it counts only for the view in which the member joins.
+    infos = msgspec.json.encode([member.info for member in entry.joined])
+    return ENTRY_BYTES * len(entry.members) + len(infos)
