@@ -3,6 +3,7 @@
 import asyncio
 import socket
 import ssl
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -142,7 +143,7 @@ def test_etcdctl_reaches_a_local_cluster(tmp_path: Path) -> None:
             "list",
         ]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert "Quorate does not implement /etcdserverpb.Auth/UserList" in done.stderr
+    assert re.search(r"code = Unimplemented\b.*/etcdserverpb\.Auth/UserList", done.stderr)
 
 
 @pytest.mark.slow
