@@ -1,7 +1,8 @@
 """The log, health, `quorate jobs`, the doctor and the dashboard agree with what is really so.
 
 Each situation of the table befalls a real worker with a singleton, a sharded job and a scheduled
-job. Their functions leave marks in files, which tell the truth without asking the store.
+job. Their functions leave marks in files, which tell the truth without asking the store. A second
+table follows a run that has failed for good through its retries.
 """
 
 import contextlib
@@ -19,7 +20,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from campaigns.counting import server_of
-from quorate import Client
+from quorate import Client, RunRecord
 from quorate._util.net import process_name
 from quorate.admin.dashboard import health as header
 from quorate.admin.dashboard.server import DashboardServer
@@ -81,10 +82,10 @@ class Site:
             self.database = self.postgres.create_database()
             self.where = f"{self.database.url()}?failover_grace={grace_s}"
 
-    def start_worker(self) -> None:
+    def start_worker(self, program: str = WORKER) -> None:
         log = self.directory / "worker.log"
         log.write_text("")
-        command = [sys.executable, "-c", WORKER, self.where]
+        command = [sys.executable, "-c", program, self.where]
         self.worker = self.cleanup.enter_context(Process(command, log, cwd=self.directory))
 
     def open_dashboard(self) -> None:
@@ -415,3 +416,90 @@ def test_all_views_say_what_is_so_during_a_situation_and_after_it(
     await_view(site.dashboard, lambda said: not said and site.tone == "good")
     if not situation.health and situation.happen is not restored_with_worker:  # the same worker
         await_view(site.log, lambda said: "recovered" in "".join(said.values()))
+
+
+# A run that has failed for good. Its job has no next run that would fail again, or make up for it.
+
+YEARLY_WORKER = """
+import logging, pathlib, sys
+import quorate
+
+logging.basicConfig(format="%(message)s")
+client = quorate.Client(sys.argv[1], timeout=3)
+
+@client.cron("0 0 29 2 *", attempts=2, backoff=0)
+def report(run):
+    while pathlib.Path("slow").exists() and run.sleep(0.05):
+        pass
+    if pathlib.Path("broken").exists():
+        raise OSError("the volume is gone")
+
+client.run()
+"""
+
+
+class Step(NamedTuple):
+    """A row of the table of a failed run. Each row begins where the one above it has ended.
+
+    Attributes:
+        marks: The files that make the function fail, or wait.
+        command: What an operator runs after `quorate jobs`. FIRST is the id of the first run.
+        outcomes: The history afterwards, oldest first.
+        has_failed: Whether each view must then report the failure.
+    """
+
+    marks: str
+    command: str
+    outcomes: str
+    has_failed: bool = True
+
+
+FAILED_RUN = {
+    "a run has failed for good": Step("broken", "trigger report", "failed"),
+    "its retry has failed": Step("broken", "retry report", "failed failed"),
+    "a later run has failed": Step("broken", "trigger report", "failed failed failed"),
+    "only the first is done": Step("", "retry report FIRST", "failed failed failed done"),
+    "the last retry is running": Step("slow", "retry report", "failed failed failed done"),
+    "that retry is done": Step("", "show report", "failed failed failed done done", False),
+}
+
+
+@pytest.mark.parametrize(
+    "store",
+    [
+        pytest.param("folder", marks=pytest.mark.slow),
+        pytest.param("postgres", marks=[pytest.mark.external, pytest.mark.nightly]),
+    ],
+)
+def test_all_views_report_a_failed_run_until_its_retry_has_succeeded(site: Site) -> None:
+    def agrees(said: dict[str, str]) -> bool:
+        return "failed with OSError" in said.get("report", "") if step.has_failed else not said
+
+    site.create_store(grace_s=4)
+    site.start_worker(YEARLY_WORKER)
+    await_view(site.states, lambda states: states == {"idle"})
+    site.open_dashboard()
+    client = site.cleanup.enter_context(site.client())
+    runs: list[RunRecord] = []
+    for name, step in FAILED_RUN.items():
+        for mark in "broken", "slow":
+            (site.directory / mark).unlink(missing_ok=True)
+        for mark in step.marks.split():
+            (site.directory / mark).touch()
+        command = [runs[0].id if word == "FIRST" else word for word in step.command.split()]
+        assert site.quorate("jobs", *command, "--endpoints", site.where)[0] == 0, name
+        wait_until(lambda: len(client.jobs.runs("report")) == len(step.outcomes.split()))  # noqa: B023
+        runs = client.jobs.runs("report")[::-1]
+        assert [run.outcome for run in runs] == step.outcomes.split(), name
+
+        await_view(site.states, lambda it: it == {"failed" if step.has_failed else "idle"})  # noqa: B023
+        for view in site.health, site.jobs, site.doctor, site.dashboard:
+            await_view(view, agrees)
+        assert (site.doctor_code, site.tone == "good") == (step.has_failed, not step.has_failed)
+        if step.has_failed:
+            assert agrees(site.log()), name
+            assert "recovered" not in site.worker.output, name
+            [job] = client.jobs.list()
+            assert "quorate jobs retry report" in job.remedy
+            assert job.remedy in site.worker.output
+    await_view(site.log, lambda said: "recovered" in said["report"])

@@ -1,16 +1,17 @@
-"""Operator actions on jobs: list, trigger, pause, resume and forget."""
+"""Operator actions on jobs: list, trigger, retry, pause, resume and forget."""
 
 import asyncio
 import bisect
+import contextlib
 import logging
 import secrets
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
 
 import msgspec
 
 from quorate._util.decoding import decode_valid
-from quorate.errors import BadMessage, UsageError
+from quorate.errors import BadMessage, InvalidType, UsageError
 from quorate.recipes.jobs.fleet.roster import Roster, Version
 from quorate.recipes.jobs.operations.observation import JobLocks, observe
 from quorate.recipes.jobs.shards.shard_locks import ShardQueues
@@ -20,6 +21,7 @@ from quorate.recipes.jobs.status import (
     RunOutcome,
     RunRecord,
 )
+from quorate.recipes.jobs.storage.history import run_to_retry, was_repeated
 from quorate.recipes.jobs.storage.repository import (
     HISTORY_MAX,
     JobRepository,
@@ -29,7 +31,7 @@ from quorate.recipes.jobs.storage.state import JobState
 from quorate.recipes.jobs.storage.wall_clock import WallClock
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix, name_in
-from quorate.recipes.keys.prefix_snapshot import snapshot, visible_parts, visible_snapshot
+from quorate.recipes.keys.prefix_snapshot import visible_parts, visible_snapshot
 from quorate.store.api.errors import OutcomeUnknown, PermissionDenied
 from quorate.store.api.items import Change, Item, KeyEvent
 from quorate.store.api.key_layout import JOBS_PREFIX, LOCKS_PREFIX, RUNS_PREFIX
@@ -71,9 +73,11 @@ class JobControl:
                     continue
                 state.name = name_in(key)  # permissions apply to the key, and not to the value
                 latest = keys.records_in(item, records, limit)
+                if not any(record.count for record in latest):  # the last run is behind those
+                    latest = keys.records_in(item, records, HISTORY_MAX)
                 versions = decode_valid(folders[keys.versions], Version)
                 status = await self._status(state, versions, roster, locks, latest)
-                histories.append((status, latest))
+                histories.append((status, latest[:limit]))
         return sorted(histories, key=lambda history: history[0].name)
 
     async def _status(
@@ -84,6 +88,7 @@ class JobControl:
         locks: _Locks,
         latest: list[RunRecord],
     ) -> JobStatus:
+        latest = [record for record in latest if record.count]  # a former holder's error is no run
         if state.failures and not state.last_error:  # Quorate 0.1.0 has left it only in the record
             errors = (record.reason for record in latest if record.outcome is RunOutcome.FAILED)
             state.last_error = next(errors, "")
@@ -106,10 +111,27 @@ class JobControl:
 
     async def records(self, job: str) -> list[RunRecord]:
         """Return the latest records of a job, newest first."""
-        keys = JobRepository(self._core, job)
         state = await self._state_of(job)
-        records = _items(await snapshot(self._core, keys.runs, self._timeout))
-        return keys.records_in(state, records, HISTORY_MAX)
+        return await JobRepository(self._core, job).history(state, self._timeout)
+
+    async def retry(self, job: str, run_id: str | None) -> str:
+        """Queue a failed or skipped run again, and return its id."""
+        if not isinstance(run_id, str | None):
+            raise InvalidType(
+                f"run_id must be a str, such as RunRecord.id, or None, got {type(run_id).__name__}"
+            )
+        keys, namespace = JobRepository(self._core, job), self._core.namespace
+        item = await self._state_of(job)
+        seen, records = decode_state(item.value), await keys.history(item, self._timeout)
+        chosen = seen.id_of(run_to_retry(seen, records, run_id, namespace))
+
+        def change(state: JobState, records: list[RunRecord]) -> None:
+            if not was_repeated(state, records[: state.recorded - seen.recorded], chosen):
+                state.retry(run_to_retry(state, records, chosen, namespace), clock.now())
+
+        async with self._changing() as clock:
+            await keys.update_with_history(change)
+        return chosen
 
     async def trigger(self, job: str) -> None:
         """Request a run now."""
@@ -157,11 +179,17 @@ class JobControl:
     async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
         keys = JobRepository(self._core, job)
         await self._state_of(job)
+        async with self._changing() as clock:
+            await keys.update(lambda state: change(state, clock.now()))
+
+    @contextlib.asynccontextmanager
+    async def _changing(self) -> AsyncIterator[WallClock]:
+        """Limit the time for an update of a job's state, and yield the clock for it."""
         clock = WallClock(self._core)
         await clock.synchronize()
         try:
             async with asyncio.timeout(self._timeout or self._core.timeout):
-                await keys.update(lambda state: change(state, clock.now()))
+                yield clock
         except TimeoutError:
             raise OutcomeUnknown(self._core.timeout_message) from None
 

@@ -103,6 +103,7 @@ class Facts(NamedTuple):
         time_limit_s: The time limit of a run, if there is one.
         grace_left_s: For how long the store grants no new lock, after a failover.
         is_unused: Whether the database has restarted, and no program has used the store since.
+        has_schedule: Whether it is a scheduled job, whose failed runs can be retried.
     """
 
     name: str
@@ -113,6 +114,7 @@ class Facts(NamedTuple):
     time_limit_s: float | None = None
     grace_left_s: float = 0.0
     is_unused: bool = False
+    has_schedule: bool = False
 
 
 def diagnose(facts: Facts, work: Work | None = None) -> Diagnosis:
@@ -145,7 +147,9 @@ def _diagnose_work(facts: Facts, work: Work | None) -> Diagnosis:
     if work.is_due:
         return _waiting(facts, work, job)
     if work.error:
-        return failure(work.error, job, is_retrying=work.is_retrying)
+        return failure(
+            work.error, job, has_schedule=facts.has_schedule, is_retrying=work.is_retrying
+        )
     if work.running_s is not None:
         return Diagnosis(State.RUNNING)
     # Between two runs nobody holds the lock, so only a recent run shows that a worker is alive.
@@ -203,13 +207,19 @@ def _waiting(facts: Facts, work: Work, job: str) -> Diagnosis:
 # A worker knows of the next two before the store does, and reports them at once.
 
 
-def failure(error: str, job: str, *, is_retrying: bool = False) -> Diagnosis:
+def failure(error: str, job: str, *, has_schedule: bool, is_retrying: bool = False) -> Diagnosis:
     """Return the diagnosis of work that has failed. `job` is its `job_argument`."""
     is_lost = error.endswith(WORKER_LOST)
+    remedy = f"see the traceback in the worker's log, and the runs in `quorate jobs show {job}`"
+    if has_schedule:
+        remedy += (
+            ". If a run has no attempts left, correct the cause, and finish that run with "
+            f"`quorate jobs retry {job}`"
+        )
     return Diagnosis(
         State.RETRYING if is_retrying else State.FAILED,
         f"failed, because {WORKER_LOST}" if is_lost else f"failed with {error}",
-        f"see the traceback in the worker's log, and the runs in `quorate jobs show {job}`",
+        remedy,
     )
 
 

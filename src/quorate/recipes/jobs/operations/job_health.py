@@ -102,7 +102,9 @@ class JobHealth:
     def report_failure(self, failure: Failure, shard: int | None = None) -> None:
         """Record that a singleton, a shard or an attempt of a run has failed."""
         reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED
-        _, cause, remedy = diagnosis.failure(failure.text, self._argument)
+        _, cause, remedy = diagnosis.failure(
+            failure.text, self._argument, has_schedule=not self._is_singleton
+        )
         if self._is_singleton and isinstance(failure.error, Fenced | StoreFull | WrongStore):
             reason, remedy = problems.diagnose(failure.error, self._registry.store_name)
         elif self._is_singleton and (how_to_create := problems.missing_table_remedy(failure.text)):

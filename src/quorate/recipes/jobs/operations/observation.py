@@ -210,6 +210,7 @@ class _Observer:
             time_limit_s=self._state.definition.time_limit_s,
             grace_left_s=failover.grace_left_s if failover else 0.0,
             is_unused=failover is not None and failover.is_pending,
+            has_schedule=self._state.definition.kind is JobKind.SCHEDULE,
         )
 
     def _observation(self, facts: Facts, **fields: Any) -> Observation:
@@ -236,7 +237,8 @@ class _Observer:
             return _as_time(state.retry_at) if state.retry_at else None
         waiting = state.runs[1:] if is_running else state.runs
         if waiting:
-            return _as_time(waiting[0].scheduled)
+            run = waiting[0]  # one that an operator has retried is due from then on
+            return _as_time(run.started if run.started and run.is_untried else run.scheduled)
         # Beyond this range, adding an interval may not change the time, and the search would hang.
         if _as_time(state.cursor) is None:
             return None

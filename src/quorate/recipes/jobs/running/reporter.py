@@ -62,10 +62,12 @@ class Reporter:
             worker=process_name(),
             outcome=outcome,
             reason=storable(prefix + reason),
+            # The next holder records the outcome of any other call, and may have done the work.
+            count=int(isinstance(run, ShardRun) and not hold.was_lost),
         )
-        if isinstance(run, JobRun):  # the outcome of its scheduled time is in another record
+        if isinstance(run, JobRun):
             scheduled = run.scheduled.astimezone(UTC)
-            record = replace(record, id=run.id, scheduled=scheduled, attempts=run.attempt, count=0)
+            record = replace(record, id=run.id, scheduled=scheduled, attempts=run.attempt)
         self.records.add(record)
 
     async def report_stopping_error(self, hold: LockHold, run: RunContext) -> None:

@@ -18,8 +18,9 @@ from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.worker import RunChange, Worker
 from quorate.recipes.jobs.status import RunOutcome
+from quorate.recipes.jobs.storage.history import open_failures
 from quorate.recipes.jobs.storage.schedule import Schedule
-from quorate.recipes.jobs.storage.state import WORKER_LOST, DueRun, JobState
+from quorate.recipes.jobs.storage.state import EARLIER_ERROR, WORKER_LOST, DueRun, JobState
 from quorate.store.api.errors import LockLost
 
 log = logging.getLogger("quorate")
@@ -63,7 +64,9 @@ class ScheduledJob:
                 return
             context = _context_of(run, state, hold)
             if run.attempt is not None and run.attempt.token == hold.token:
-                await self._attempt(hold, context, state.schedule)
+                # Only a run that has been overtaken can be earlier than one that has failed.
+                may_be_behind = state.failures > 0 and run.scheduled <= state.last_ended
+                await self._attempt(hold, context, state.schedule, may_be_behind=may_be_behind)
             else:
                 log.error("job %r: run %s failed: %s", self._name, context.id, WORKER_LOST)
                 failure = Failure(LockLost(WORKER_LOST))
@@ -136,7 +139,9 @@ class ScheduledJob:
             state.finish(run, RunOutcome.FAILED, WORKER_LOST, now)
         return run
 
-    async def _attempt(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
+    async def _attempt(
+        self, hold: LockHold, context: JobRun, schedule: Schedule, *, may_be_behind: bool
+    ) -> None:
         """Call the function, and record its outcome."""
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
@@ -148,7 +153,7 @@ class ScheduledJob:
             case None if raised is None:
                 elapsed_s = time.monotonic() - started
                 log.info("job %r: run %s finished in %.3f s", self._name, context.id, elapsed_s)
-                await self._record_done(hold)
+                await self._record_done(hold, may_be_behind=may_be_behind)
             case None:
                 assert raised is not None
                 await self._record_failure(hold, context, failure or raised)
@@ -165,11 +170,17 @@ class ScheduledJob:
             case _:  # the next holder of the lock treats it like the attempt of a dead worker
                 log.warning("job %r: run %s stopped after losing its lock", self._name, context.id)
 
-    async def _record_done(self, hold: LockHold) -> None:
-        now = self._clock.now()
+    async def _record_done(self, hold: LockHold, *, may_be_behind: bool) -> None:
+        now, records = self._clock.now(), []
+        if may_be_behind:
+            records = await self._worker.repository.update_with_history(lambda _, records: records)
 
         def finish(state: JobState, run: DueRun) -> None:
             state.finish(run, RunOutcome.DONE, "", now)
+            # If January and February have failed, a retry of January must not hide February.
+            if later := open_failures([*state.new_records, *records]):
+                state.failures = len(later)
+                state.last_error = later[-1].reason.partition(f"\n{EARLIER_ERROR}")[0]
             self._worker.placement.share(state)
 
         await self._worker.update_run(hold, finish)

@@ -20,6 +20,7 @@ from quorate.recipes.jobs.status import RunOutcome, RunRecord
 from quorate.recipes.jobs.storage.state import Definition, JobState
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix
+from quorate.recipes.keys.prefix_snapshot import snapshot
 from quorate.store.api.errors import OutcomeUnknown, Overloaded, Unavailable
 from quorate.store.api.items import Item
 from quorate.store.api.key_layout import JOBS_PREFIX, RUNS_PREFIX
@@ -29,6 +30,8 @@ log = logging.getLogger("quorate")
 HISTORY_MAX = 100
 """The size of the ring. One transaction deletes all records, and etcd allows 128 operations."""
 RETRY_S = 0.1
+
+type HistoryChange[T] = Callable[[JobState, list[RunRecord]], T]
 
 
 class JobRepository:
@@ -64,6 +67,12 @@ class JobRepository:
         records: list[RunRecord] = decode_valid(found, RunRecord)
         return records
 
+    async def history(self, state: Item, timeout: float | None) -> list[RunRecord]:
+        """Read all records up to a state, newest first."""
+        found = await snapshot(self._core, self.runs, timeout)
+        items = {key: item for key, item, _ in found.events if item}
+        return self.records_in(state, items, HISTORY_MAX)
+
     def new_state(self, definition: Definition, generation: int, now: float) -> JobState:
         """Return the initial state of the job."""
         namespace = self._core.namespace
@@ -78,6 +87,13 @@ class JobRepository:
         Raises:
             Unavailable: If the job has no state, or the client is closed.
         """
+        return await self._update(lambda state, _: change(state), reads_history=False)
+
+    async def update_with_history[T](self, change: HistoryChange[T]) -> T:
+        """Like `update`, but also pass `change` the records up to that state, newest first."""
+        return await self._update(change, reads_history=True)
+
+    async def _update[T](self, change: HistoryChange[T], *, reads_history: bool) -> T:
         # The values of writes that got no response, each with the result of its `change`.
         unresolved_writes: dict[bytes, T] = {}
         unresolved_revision = None  # the mod_revision on which the latest of them depends
@@ -89,7 +105,7 @@ class JobRepository:
                 if item.value in unresolved_writes:
                     return unresolved_writes[item.value]
                 state = decode_state(item.value)
-                result = change(state)
+                result = change(state, await self.history(item, math.inf) if reads_history else [])
                 records = state.new_records
                 value, writes = self._encode(state)
                 # Normally an unchanged state needs no write. But if an earlier write timed out, it

@@ -2,7 +2,8 @@
 
 A scheduled time is in exactly one of three places: beyond the `cursor`, in the queue `runs`, or in
 a record. Each move is one atomic write (`JobRepository.update`), so each scheduled time gets
-exactly one outcome, however many workers compete and whenever they crash.
+exactly one outcome, however many workers compete and whenever they crash. Only an operator's
+`retry` moves a time from a record back into the queue, and it then gets one more outcome.
 
 Transitions are idempotent, so a write whose outcome is unknown can be retried.
 """
@@ -49,6 +50,7 @@ NO_WORKER = "missed: no worker was available"
 STILL_RUNNING = "missed: an earlier run had not finished"
 PAUSED = "the job was paused"
 WORKER_LOST = "the worker died or lost the lock"
+EARLIER_ERROR = "an earlier attempt failed: "
 POSTPONED_REMEDY = (
     "unless that is intended, give start_at a fixed time, or leave it out; "
     "for a run whenever a worker starts, pass run_at_start=True"
@@ -138,7 +140,7 @@ class DueRun(msgspec.Struct, omit_defaults=True):
         trigger: A unique id if an operator triggered the run; otherwise empty.
         streak_start: The job's `streak_start` when the run was queued. Runs with the same value
             are for consecutive scheduled times.
-        started: When the first attempt started.
+        started: When the first attempt started; until then, when `retry` has queued the run.
         attempts: The number of attempts used. An attempt is counted before it starts.
         attempt: The attempt that is running, or whose worker was lost.
         is_refunded: Whether that attempt was subtracted from `attempts` at a graceful shutdown.
@@ -163,6 +165,11 @@ class DueRun(msgspec.Struct, omit_defaults=True):
         """Whether the run is for a scheduled time, and has never been started."""
         return self.started is None and not self.trigger
 
+    @property
+    def is_untried(self) -> bool:
+        """Whether no attempt has begun since the run was queued."""
+        return not self.attempts and self.attempt is None
+
     def add_error(self, reason: str) -> None:
         """Note why the latest attempt has failed."""
         former, self.error = [*self.earlier_errors, self.error], storable(reason)
@@ -172,7 +179,7 @@ class DueRun(msgspec.Struct, omit_defaults=True):
     def explain(self, reason: str) -> str:
         """Return the reason for the run's outcome, and a line for each other error of the run."""
         errors = (it for it in (*self.earlier_errors, self.error) if it not in ("", reason))
-        lines = [reason, *(f"an earlier attempt failed: {error}" for error in errors)]
+        lines = [reason, *(EARLIER_ERROR + error for error in errors)]
         return "\n".join(filter(None, lines))
 
     def id(self, job: str) -> str:
@@ -206,17 +213,17 @@ class JobState(msgspec.Struct, omit_defaults=True):
         cursor: All scheduled times up to this one are in `runs`, or have an outcome.
         streak_start: No scheduled time was missed between this time and the cursor.
         covered: The first and last time of a period that was processed while a clock was ahead.
-        runs: The runs that are due, oldest first.
+        runs: The runs that are due, in the order in which they are executed.
         retry_at: The end of the backoff after a failure.
         is_paused: Whether an operator has paused the job.
         last_trigger: The latest trigger that was accepted.
         is_restart_due: Whether a singleton was triggered, and has not started since.
-        failures: How many runs in a row have failed.
+        failures: How many runs in a row have failed. An earlier run's success does not count.
         recorded: How many records have been written.
         new_records: The records that are to be written with this state. Never stored in it.
         start_requested: When a starting worker last requested a run; see `request_at_start`.
         namespace: The namespace of the worker that created the job; "" if it had none.
-        last_success: The scheduled time of the last run that was done.
+        last_success: The latest scheduled time of a run that was done.
         owner: The id of the worker that goes first; see `placement`.
         is_held: Whether that worker has said that it holds the job's lock.
         postponements: How often a new `start_at` has postponed the next run since the last
@@ -266,10 +273,14 @@ class JobState(msgspec.Struct, omit_defaults=True):
         return DelayedSchedule(schedule, zlib.crc32(name) % jitter_ms)
 
     def id_of(self, run: DueRun) -> str:
-        """The idempotency key of a run: the same for every attempt, and unique to the run."""
+        """The id of a run: the same for every attempt, and unique to the run in this store."""
         # Staging and production both run "invoices" at 03:00, and may share an inbox table or a
         # payment account. With equal ids, the later run would be dropped as a duplicate.
         return run.id(qualified_name(self.namespace, self.name))
+
+    def has_queued(self, run_id: str) -> bool:
+        """Whether the run with this id is waiting or running."""
+        return any(self.id_of(run) == run_id for run in self.runs)
 
     # Changes by operators and deployments.
 
@@ -331,6 +342,16 @@ class JobState(msgspec.Struct, omit_defaults=True):
         else:
             self.runs.append(DueRun(float(math.floor(now)), trigger))
 
+    def retry(self, run: DueRun, now: float) -> None:
+        """Queue a run that has an outcome again, before the later runs that have not begun."""
+        # With `started`, neither `catch_up` nor `max_delay` skips the run, however old it is.
+        is_suspended = self.is_paused and bool(run.trigger)
+        again = DueRun(run.scheduled, run.trigger, started=now, is_suspended=is_suspended)
+        later = (
+            n for n, it in enumerate(self.runs) if it.is_untried and it.scheduled > run.scheduled
+        )
+        self.runs.insert(next(later, len(self.runs)), again)
+
     def request_at_start(self, worker_started: float, now: float) -> None:
         """Request a run for a starting worker, unless one was requested since its start."""
         # Four workers that start together must cause one run, and not four. Each of them has
@@ -339,7 +360,9 @@ class JobState(msgspec.Struct, omit_defaults=True):
         is_served = worker_started <= self.start_requested <= now + LEAP_MAX_S
         if not is_served and not self.is_paused:
             self.start_requested = now
+            retry_at = self.retry_at  # only an operator may cut the wait of `RetryAfter` short
             self.trigger(f"start-{round(now * 1000) % 2**32:08x}", now)
+            self.retry_at = retry_at
 
     def admit(self, token: int, oldest: int) -> None:
         """Record a shared hold of the job's lock, whose oldest holder has the token `oldest`."""
@@ -402,7 +425,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             self._skip_runs(surplus, self._why_missed(surplus[-1].scheduled), now)
 
     def _why_missed(self, scheduled: float) -> str:
-        started = (run.started for run in self.runs if run.started is not None)
+        started = (run.started for run in self.runs if run.started and not run.is_untried)
         was_busy = self.last_ended > scheduled or min(started, default=math.inf) <= scheduled
         return STILL_RUNNING if was_busy else NO_WORKER
 
@@ -501,7 +524,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         # Count the attempt before the call, not after it fails. A function that kills its process,
         # for example by exhausting memory, never reports a failure. Every worker in turn would
         # take the run over and die.
-        if run.started is None:
+        if run.is_untried:
             run.started = attempt.started
         if run.attempt is not None and not run.is_refunded:
             run.add_error(WORKER_LOST)
@@ -548,7 +571,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.is_held = False
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:
-            self.last_success = run.scheduled
+            self._advance_last_success(run.scheduled, now)
             self.failed_attempts = 0
         record = RunRecord(
             id=self.id_of(run),
@@ -562,6 +585,18 @@ class JobState(msgspec.Struct, omit_defaults=True):
             triggered=bool(run.trigger),
         )
         self.new_records.append(record)
+
+    def _advance_last_success(self, scheduled: float, now: float) -> None:
+        # January is retried after February has succeeded. If `last_success` went back, the run in
+        # March would process February again. Only a time from a clock that was ahead must go, as
+        # soon as the schedule has reached a time of the corrected clock.
+        last = self.last_success
+        if (
+            last is None
+            or last < scheduled
+            or (last > now + LEAP_MAX_S and scheduled >= self.cursor)
+        ):
+            self.last_success = scheduled
 
     def _cancel_refund(self, run: DueRun) -> None:
         """Count a refunded attempt again, because it finished within the grace period."""
