@@ -11,6 +11,7 @@ from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections, router
 from django.http import HttpResponseBadRequest, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.urls import path, reverse
+from django.utils.encoding import escape_uri_path
 
 from quorate.client.async_client import core_of
 from quorate.client.blocking.client import async_client_of
@@ -18,6 +19,8 @@ from quorate.contrib.django import client
 from quorate.contrib.django.models import DeadMessage, Job
 from quorate.errors import QuorateError
 from quorate.recipes.jobs.operations.summary import summarize
+from quorate.recipes.jobs.status import JobStatus
+from quorate.recipes.jobs.storage.history import retryable
 from quorate.sql.connection import SqlConnection, adapt, run_blocking
 from quorate.sql.outbox.catalog import count_dead, display_name
 from quorate.sql.outbox.outbox import relayed_aliases
@@ -25,7 +28,7 @@ from quorate.sql.outbox.scheduled import ScheduledTable
 from quorate.sql.outbox.table import MessageTable
 from quorate.store.api.errors import OutcomeUnknown
 
-ACTIONS = {"trigger": "Triggered", "pause": "Paused", "resume": "Resumed"}
+ACTIONS = {"trigger": "Triggered", "retry": "Retried", "pause": "Paused", "resume": "Resumed"}
 """The methods of `client.jobs` that the buttons call, and their entries in the admin's log."""
 DEAD_MAX = 100
 """How many dead messages of each outbox are shown."""
@@ -62,13 +65,12 @@ class JobAdmin(admin.ModelAdmin):
         name = unquote(object_id)
 
         def read() -> dict[str, Any]:
-            jobs = [job for job in client.jobs.list() if job.name == name]
-            return {"jobs": jobs, "runs": client.jobs.runs(name) if jobs else []}
+            if not (jobs := _jobs_named(name)):
+                return {"jobs": []}
+            runs = client.jobs.runs(name)
+            return {"jobs": jobs, "runs": runs, "retryable": retryable(jobs[0].kind, runs)}
 
-        response = self._respond(request, "job_runs", name, read)
-        if response.status_code == HTTPStatus.OK and not response.context_data["rows"]:
-            response.status_code = HTTPStatus.NOT_FOUND
-        return response
+        return self._respond(request, "job_runs", name, read)
 
     def _respond(
         self, request: Any, template: str, title: str, read: Callable[[], dict[str, Any]]
@@ -77,9 +79,16 @@ class JobAdmin(admin.ModelAdmin):
             return self._act(request)
         if not self.has_view_or_change_permission(request):
             raise PermissionDenied
-        status = HTTPStatus.OK
+        if "trigger" in request.GET:  # the button of either page asks first
+            if not self.has_change_permission(request):
+                raise PermissionDenied
+            name = unquote(request.GET["trigger"])
+            template, title = "job_trigger", f"Trigger “{name}”?"
+            read = lambda: {"jobs": _jobs_named(name)}  # noqa: E731
         try:
             data = read()
+            is_missing = template != "job_list" and not data["jobs"]
+            status = HTTPStatus.NOT_FOUND if is_missing else HTTPStatus.OK
         except QuorateError as error:
             store = core_of(async_client_of(client)).describe()  # without any credential
             data = {"jobs": [], "store": store, "store_error": str(error)}
@@ -89,6 +98,7 @@ class JobAdmin(admin.ModelAdmin):
             **data,
             "rows": [(job, summarize(job), self._url_of(job.name)) for job in data["jobs"]],
             "title": title,
+            "page": escape_uri_path(request.path),
             "opts": self.opts,
             "may_change": self.has_change_permission(request),
         }
@@ -110,18 +120,22 @@ class JobAdmin(admin.ModelAdmin):
         if action not in ACTIONS or name is None:
             return HttpResponseBadRequest(f"expected a job, and one of: {', '.join(ACTIONS)}")
         job = Job(name=unquote(name))
+        run = [unquote(request.POST["run"])] if action == "retry" and "run" in request.POST else []
         try:
-            getattr(client.jobs, action)(job.name)
+            run_id = getattr(client.jobs, action)(job.name, *run)
         except OutcomeUnknown as error:
             # The action may have taken effect, so the log must show who requested it.
-            self.log_change(request, job, f"Requested to {action}; the outcome is unknown.")
+            requested = " ".join([action, *run])
+            self.log_change(request, job, f"Requested to {requested}; the outcome is unknown.")
             text = f"The request to {action} “{job}” may or may not have taken effect: {error}"
             self.message_user(request, text, messages.WARNING)
         except QuorateError as error:
             self.message_user(request, f"Could not {action} “{job}”: {error}", messages.ERROR)
         else:
-            self.log_change(request, job, f"{ACTIONS[action]}.")
-            self.message_user(request, f"{ACTIONS[action]} “{job}”.", messages.SUCCESS)
+            done = ACTIONS[action]
+            self.log_change(request, job, f"{done} the run {run_id}." if run_id else f"{done}.")
+            text = f"The run {run_id} will be repeated." if run_id else f"{done} “{job}”."
+            self.message_user(request, text, messages.SUCCESS)
         return HttpResponseRedirect(request.get_full_path())
 
 
@@ -174,6 +188,10 @@ class DeadMessageAdmin(admin.ModelAdmin):
             self.log_change(request, DeadMessage(id=id), text)
             self.message_user(request, text, messages.SUCCESS)
         return HttpResponseRedirect(request.get_full_path())
+
+
+def _jobs_named(name: str) -> list[JobStatus]:
+    return [job for job in client.jobs.list() if job.name == name]
 
 
 def _outbox_aliases() -> list[str]:
