@@ -21,4 +21,4 @@ def number_invoices(run):
 @client.cron("0 3 * * *", tz="Europe/Berlin")
 def nightly_report(run):
     total = Invoice.objects.aggregate(total=Sum("amount", default=0))["total"]
-    Report.objects.get_or_create(run_id=run.id, defaults={"total": total})
+    Report.objects.get_or_create(day=run.scheduled.date(), defaults={"total": total})

@@ -7,5 +7,5 @@ class Invoice(models.Model):
 
 
 class Report(models.Model):
-    run_id = models.CharField(max_length=100, unique=True)
+    day = models.DateField(unique=True)
     total = models.IntegerField()

@@ -11,6 +11,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from urllib.error import HTTPError
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -80,8 +81,8 @@ def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Proj
     project.client.jobs.trigger("nightly_report")
     (run,) = wait_until(lambda: project.client.jobs.runs("nightly_report"))
     with contextlib.closing(sqlite3.connect(project.folder / "db.sqlite3")) as database:
-        reports = database.execute("SELECT run_id, total FROM billing_report").fetchall()
-    assert reports == [(run.id, 60)]
+        reports = database.execute("SELECT day, total FROM billing_report").fetchall()
+    assert reports == [(str(run.scheduled.astimezone(ZoneInfo("Europe/Berlin")).date()), 60)]
 
 
 @pytest.mark.slow

@@ -1,5 +1,7 @@
 """The jobs and views of the guide to frameworks. test_servers.py tests how they start and stop."""
 
+from zoneinfo import ZoneInfo
+
 import pytest
 
 from support.frameworks.processes import Project, request
@@ -33,7 +35,8 @@ def test_one_of_the_celery_workers_sends_the_task(project: Project) -> None:
     def logged(text: str) -> int:
         return sum(worker.output.count(text) for worker in workers)
 
-    wait_until(lambda: logged(f"Task tasks.report[{run.id}] succeeded"))
+    day = run.scheduled.astimezone(ZoneInfo("Europe/Berlin")).date()
+    wait_until(lambda: logged(f"Task tasks.report[report/{day}] succeeded"))
     assert logged("] received") == 1
 
 

@@ -27,7 +27,7 @@ class Migration(migrations.Migration):
                         auto_created=True, primary_key=True, serialize=False, verbose_name="ID"
                     ),
                 ),
-                ("run_id", models.CharField(max_length=100, unique=True)),
+                ("day", models.DateField(unique=True)),
                 ("total", models.IntegerField()),
             ],
         ),
