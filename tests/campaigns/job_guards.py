@@ -6,10 +6,14 @@ See `guard_search` for how to run this module.
 import socket
 from typing import Any
 
+from msgspec.structs import replace
+
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
+from quorate import RunOutcome
 from quorate.recipes.jobs import spec
 from quorate.recipes.jobs.fleet.versions import JobVersions
+from quorate.recipes.jobs.operations import control
 from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.worker import Worker
 from quorate.recipes.jobs.storage.state import Definition, DueRun, JobState
@@ -61,6 +65,26 @@ def keeps_the_lock(release: Any) -> Any:
     return mutant
 
 
+def takes_done_for_failed(run_to_retry: Any) -> Any:
+    def mutant(state: JobState, records: Any, *rest: Any) -> Any:
+        return run_to_retry(
+            state, [replace(it, outcome=RunOutcome.FAILED) for it in records], *rest
+        )
+
+    return mutant
+
+
+def takes_any_time(self: JobState, scheduled: float, now: float) -> None:
+    self.last_success = scheduled
+
+
+def without(option: str) -> Any:
+    def make(fail: Any) -> Any:
+        return lambda *arguments, **options: fail(*arguments, **options | {option: 0})
+
+    return make
+
+
 GUARDS = {
     "a new schedule counts from the change on": by_seed(
         (JobState, "_start_from", nothing), "outcome"
@@ -109,6 +133,21 @@ GUARDS = {
     ),
     "a trigger queues a run": by_seed(
         (JobState, "trigger", nothing), "trigger"
+    ),
+    "a run that is done is not retried": by_seed(
+        (control, "run_to_retry", takes_done_for_failed), "finished"
+    ),
+    "a retry does not set the last success back": by_seed(
+        (JobState, "_advance_last_success", replaced_by(takes_any_time)), "last success"
+    ),
+    "a request repeats a run only once": by_seed(
+        (control, "was_repeated", returns(False)), "repetition"
+    ),
+    "no attempt follows one that has given up": by_seed(
+        (JobState, "fail", without("is_final")), "attempts"
+    ),
+    "an attempt waits for as long as the one before it has asked": by_seed(
+        (JobState, "fail", without("wait_s")), "wait"
     ),
 }  # fmt: skip
 

@@ -116,7 +116,8 @@ def healthy() -> None:
 def jobs() -> None:
     """Seeds of a scheduled job under deployments and faults, and of each of its guards removed."""
     events = "done", "failed", "skipped", "trigger", "rollback", "call killed", "call interrupted"
-    run_seeds("seeded_jobs", range(1_000), events=events)
+    retries = "retry", "give up", "retry after", "responses lost"
+    run_seeds("seeded_jobs", range(1_000), events=(*events, *retries))
     run_together([["job_guards"]])
 
 

@@ -19,7 +19,7 @@ from quorate.errors import UsageError
 from support.simulator import Fault, FaultKind, World, run_seed, start_service
 from support.system.job_workload import oracle
 from support.system.job_workload.fleet import Fleet
-from support.system.job_workload.journal import Journal, Span
+from support.system.job_workload.journal import Journal, Retry, Span
 from support.system.job_workload.plan import JOB, Plan
 from support.system.simulated import NAMES, TIMEOUT_S
 from support.system.workload.setting import Violated
@@ -40,11 +40,14 @@ TROUBLE = 18  # in the units of the plan, as are the next two
 PATIENCE = 60
 LASTS = (0.05, 0.5, 2.0, 5.0)
 RECONNECT_S = 4.0
+RETRIER = "retrier"
+CALL_S = 0.008
+"""About the longest time that a call of `retry` takes without faults."""
 
 
 async def scenario(world: World) -> None:
     """Deploy, steer and disturb a job for a while, let it recover, and check its records."""
-    plan = Plan.draw(world.draw)
+    plan = Plan.draw(world.draw, has_retries=world.seed % 2 == 1)
     epoch = time.time() - world.now
     journal = Journal(lambda: epoch + world.now)
     replicas = NAMES if world.draw.random() < CLUSTER_SHARE else NAMES[:1]
@@ -56,7 +59,12 @@ async def scenario(world: World) -> None:
         if world.draw.random() >= CALM_SHARE:
             _schedule_faults(world, plan, journal, fleet, replicas)
         operator = world.host("operator").run(_Operator(plan, journal).work, until)
-        await asyncio.gather(fleet.deploy(until), operator)
+        tasks = [fleet.deploy(until), operator]
+        if plan.has_retries:
+            tasks.append(
+                world.host(RETRIER).run(_Retrier(world, plan, journal, replicas).work, until)
+            )
+        await asyncio.gather(*tasks)
         fleet.trouble_ends = journal.now()
         records = await _await_recovery(client, plan, fleet.trouble_ends)
     for event in world.events:
@@ -67,6 +75,9 @@ async def scenario(world: World) -> None:
         world.counts[record.outcome.value] += record.count
     world.counts.update(f"call {call.ending.name.lower()}" for call in journal.calls)
     world.counts.update({"job paused": len(journal.pauses), "trigger": len(journal.triggers)})
+    world.counts["retry"] += sum(request.is_accepted for request in journal.retries)
+    world.counts["give up"] += sum(call.gives_up for call in journal.calls)
+    world.counts["retry after"] += sum(call.wait_s > 0 for call in journal.calls)
 
 
 def _schedule_faults(
@@ -137,6 +148,54 @@ class _Operator:
         while not await _succeeds(client.jobs.resume):
             await self._wait(0, 1)
         pause.end = now()
+
+
+class _Retrier:
+    """Retries runs at random, also those that are done, and loses some of the responses."""
+
+    def __init__(self, world: World, plan: Plan, journal: Journal, replicas: Sequence[str]) -> None:
+        self._world = world
+        self._unit_s = plan.unit_s
+        self._journal = journal
+        self._replicas = replicas
+
+    async def work(self, until: float) -> None:
+        async with AsyncClient(timeout=TIMEOUT_S) as client:
+            while self._journal.now() < until - 3 * self._unit_s:
+                await asyncio.sleep(random.uniform(0, 3) * self._unit_s)
+                with contextlib.suppress(ServiceError, UsageError):
+                    if records := await client.jobs.runs(JOB):
+                        await self._retry(client, records)
+
+    async def _retry(self, client: AsyncClient, records: Sequence[RunRecord]) -> None:
+        unfinished = [record.id for record in records if record.outcome is not RunOutcome.DONE]
+        id = random.choice([None, random.choice(records).id, *unfinished[:3]])
+        request = Retry(
+            self._journal.now(), id=id, operators=1 if id is None else random.choice((1, 3))
+        )
+        self._journal.retries.append(request)
+
+        async def call() -> None:
+            with contextlib.suppress(ServiceError, UsageError):
+                # This timeout outlasts the loss, so the call goes on after an unknown outcome.
+                request.id = await client.jobs.retry(JOB, id, timeout=10 * TIMEOUT_S)
+                request.is_accepted = True
+
+        calls = [call() for _ in range(request.operators)]
+        if request.operators == 1 and random.random() < 0.7:
+            calls.append(self._lose_responses())
+        await asyncio.gather(*calls)
+        request.end = self._journal.now()
+
+    async def _lose_responses(self) -> None:
+        await asyncio.sleep(random.uniform(0, CALL_S))
+        self._world.counts["responses lost"] += 1
+        links = [self._world.link(replica, RETRIER) for replica in self._replicas]
+        for link in links:
+            link.partition(one_way=True)
+        await asyncio.sleep(1.5 * TIMEOUT_S)
+        for link in links:
+            link.heal()
 
 
 async def _succeeds(request: Callable[[str], Awaitable[None]]) -> bool:

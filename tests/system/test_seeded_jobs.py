@@ -15,6 +15,7 @@ SEEDS = range(24)
 @pytest.mark.slow
 def test_each_scheduled_time_gets_exactly_one_outcome() -> None:
     missing = {"done", "failed", "skipped", "call interrupted", "rollback", "job paused", "crash"}
+    missing |= {"retry", "give up", "retry after", "responses lost"}
     for seed in SEEDS:
         (run,) = simulate(scenario, seeds=[seed])
         missing = {outcome for outcome in missing if not run.counts[outcome]}

@@ -5,7 +5,7 @@ import math
 import random
 from typing import NamedTuple
 
-from quorate import AsyncClient, JobRun
+from quorate import AsyncClient, GiveUp, JobRun, RetryAfter
 from support.simulator import World
 from support.system.job_workload.journal import Call, Ending, Journal, Stint
 from support.system.job_workload.plan import Plan, Version
@@ -125,8 +125,15 @@ class Fleet:
 
     async def _call(self, run: JobRun, stint: Stint) -> None:
         now = self._journal.now
-        scheduled = run.scheduled.timestamp()
-        call = Call(now(), id=run.id, scheduled=scheduled, attempt=run.attempt, stint=stint)
+        call = Call(
+            now(),
+            id=run.id,
+            scheduled=run.scheduled.timestamp(),
+            attempt=run.attempt,
+            token=run.token,
+            last_success=run.last_success.timestamp() if run.last_success else 0.0,
+            stint=stint,
+        )
         self._journal.calls.append(call)
         try:
             call.ending = await self._do_work(run)
@@ -136,7 +143,17 @@ class Fleet:
             raise
         call.end = now()
         if call.ending is Ending.RAISED:
-            raise ConnectionError("the mail server is down")
+            raise self._error_of(call)
+
+    def _error_of(self, call: Call) -> Exception:
+        match random.randrange(3) if self._plan.has_retries else None:
+            case 0:
+                call.gives_up = True
+                return GiveUp("the address does not exist")
+            case 1:
+                call.wait_s = random.choice((0.1, 1.5)) * self._plan.unit_s  # around the backoff
+                return RetryAfter(call.wait_s)
+        return ConnectionError("the mail server is down")
 
     async def _do_work(self, run: JobRun) -> Ending:
         if self._journal.now() >= self.trouble_ends:

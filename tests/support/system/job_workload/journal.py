@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 
 from support.system.job_workload.plan import Version
 
+SKEW_S = 0.25  # between the clocks of any two hosts
+
 
 @dataclass
 class Span:
@@ -44,13 +46,38 @@ class Ending(enum.Enum):
 
 @dataclass(kw_only=True)
 class Call(Span):
-    """A call of the job's function."""
+    """A call of the job's function.
+
+    Attributes:
+        last_success: What the run has said; 0 if there was none.
+        gives_up: Whether it has raised `GiveUp`.
+        wait_s: The wait that it has asked for with `RetryAfter`.
+    """
 
     id: str
     scheduled: float
     attempt: int
+    token: int
+    last_success: float
     stint: Stint = field(repr=False)
     ending: Ending = Ending.KILLED
+    gives_up: bool = False
+    wait_s: float = 0.0
+
+
+@dataclass(kw_only=True)
+class Retry(Span):
+    """The calls of `jobs.retry` that some operators have made at the same moment.
+
+    Attributes:
+        id: The run; None if they have named none, and no response has said which it was.
+        operators: How many they were.
+        is_accepted: Whether any of the calls has returned.
+    """
+
+    id: str | None
+    operators: int
+    is_accepted: bool = False
 
 
 @dataclass
@@ -65,6 +92,7 @@ class Journal:
         pauses: From the request to pause the job until it was known to be resumed.
         certain_pauses: From when it was known to be paused until the request to resume it.
         triggers: The requests for a run. One whose answer never came has no end.
+        retries: The requests to repeat a run.
     """
 
     now: Callable[[], float]
@@ -74,6 +102,7 @@ class Journal:
     pauses: list[Span] = field(default_factory=list)
     certain_pauses: list[Span] = field(default_factory=list)
     triggers: list[Span] = field(default_factory=list)
+    retries: list[Retry] = field(default_factory=list)
 
     def is_calm(self, start: float, end: float) -> bool:
         """Whether no fault can explain anything between these times."""

@@ -5,7 +5,8 @@ outcome       each scheduled time has a record, and no other time has; a changed
 once          no time has two records, and a function that has completed is not called again
 id            all calls for one time have the id of its record
 done          a run is done only if a call has completed
-attempts      a run fails only after all its attempts have failed; an orderly stop uses none
+attempts      a run fails just when all its attempts have failed, or one has given up; an orderly
+              stop uses none
 skipped       a time is skipped only if it was never started, and for a true reason
 punctual      no run starts early, or later than `max_delay` allows
 exclusion     calls do not overlap
@@ -14,6 +15,7 @@ pause         a paused job starts only runs that were triggered
 trigger       each trigger is followed by a run, and no other extra run takes place
 
 A fault excuses some of this while it lasts: a worker may die just after its function completed.
+The promises about runs that were retried are in `retries`.
 """
 
 import math
@@ -21,27 +23,29 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from quorate import RunOutcome, RunRecord
-from support.system.job_workload.journal import Call, Ending, Journal, Span, any_overlap
+from support.system.job_workload import retries
+from support.system.job_workload.journal import SKEW_S, Call, Ending, Journal, Span, any_overlap
 from support.system.job_workload.plan import Plan, Version
 from support.system.workload.setting import Violated
 
-SKEW_S = 0.25  # between the clocks of any two hosts
 PROMPT_S = 0.7  # for anything that has no reason to wait; less than half of any ttl
 
 
 def check(plan: Plan, journal: Journal, records: Sequence[RunRecord], until: float) -> None:
     """Raise Violated unless all promises were kept for the times up to `until`."""
-    records = [record for record in records if record.count]  # the others are late errors
+    records, repetitions = retries.split(records)
+    retries.check(plan, journal, records, repetitions)
+    retried = {record.id for record in repetitions}
     records = [record for record in records if record.triggered or _first(record) <= until]
     scheduled = sorted((record for record in records if not record.triggered), key=_first)
     for earlier, later in pairwise(scheduled):
         if _last(earlier) >= _first(later):
             raise Violated("once", f"{earlier} overlaps {later}")
-    _check_ids(journal, records, until)
+    _check_ids(journal, records, until, retried)
     for record in records:
         if record.outcome is RunOutcome.SKIPPED:
-            _check_skipped(plan, journal, record, records)
-        else:
+            _check_skipped(plan, journal, record, [*records, *repetitions], retried)
+        elif record.id not in retried:
             _check_started(plan, journal, record)
     _Timetable(plan, journal).check(scheduled, until)
     _check_exclusion(journal)
@@ -56,21 +60,25 @@ def _last(record: RunRecord) -> float:
     return (record.last_scheduled or record.scheduled).timestamp()
 
 
-def _check_ids(journal: Journal, records: Sequence[RunRecord], until: float) -> None:
+def _check_ids(
+    journal: Journal, records: Sequence[RunRecord], until: float, retried: set[str]
+) -> None:
     by_id = {record.id: record for record in records}
     if len(by_id) < len(records):
         raise Violated("once", f"two records have one id: {[record.id for record in records]}")
     for call in journal.calls:
+        if call.id in retried:
+            continue
         record = by_id.get(call.id)
         if call.scheduled <= until and (record is None or _first(record) != call.scheduled):
             raise Violated("id", f"{call} has the record {record}")
 
 
 def _check_skipped(
-    plan: Plan, journal: Journal, record: RunRecord, records: Sequence[RunRecord]
+    plan: Plan, journal: Journal, record: RunRecord, records: Sequence[RunRecord], retried: set[str]
 ) -> None:
     first, last, ended = _first(record), _last(record), record.ended.timestamp()
-    if record.triggered or any(call.id == record.id for call in journal.calls):
+    if record.triggered or record.id in {call.id for call in journal.calls} - retried:
         raise Violated("skipped", f"{record} was asked for or started")
     if "paused" in record.reason:
         is_true = any_overlap(journal.pauses, last - SKEW_S, ended + SKEW_S)
@@ -94,9 +102,8 @@ def _check_started(plan: Plan, journal: Journal, record: RunRecord) -> None:
     completed = [call for call in calls if call.ending is Ending.COMPLETED]
     if record.outcome is RunOutcome.DONE and not completed:
         raise Violated("done", f"{record} after {calls}")
-    if record.outcome is RunOutcome.FAILED and not (
-        record.reason and record.attempts == plan.attempts
-    ):
+    is_exhausted = record.attempts == plan.attempts or any(call.gives_up for call in calls)
+    if record.outcome is RunOutcome.FAILED and not (record.reason and is_exhausted):
         raise Violated("attempts", f"{record} of {plan.attempts} attempts")
     is_late = not record.triggered and started > _first(record) + plan.delay_max_s + SKEW_S
     if is_late or any(call.start < call.scheduled - SKEW_S for call in calls):
@@ -123,6 +130,8 @@ def _check_attempts(plan: Plan, record: RunRecord, calls: Sequence[Call]) -> Non
     for call in calls:
         if call.attempt != failures + 1 or call.attempt > plan.attempts:
             raise Violated("attempts", f"{call} after {failures} failures")
+        if call.gives_up and call is not calls[-1]:
+            raise Violated("attempts", f"{calls[-1]} after {call}")
         failures += _has_failed(plan, call)
     if record.attempts != failures + (record.outcome is RunOutcome.DONE):
         raise Violated("attempts", f"{record} after {calls}")
@@ -158,7 +167,7 @@ def _first_fallback(plan: Plan, journal: Journal) -> float:
         recently = call.start - plan.grace_s - plan.ttl_s, call.end + PROMPT_S
         others = (stint for stint in journal.stints if stint.version != call.stint.version)
         has_rival = any_overlap(others, *recently) or not journal.is_calm(*recently)
-        if has_rival and (count >= 3 or call.attempt == plan.attempts):
+        if has_rival and (count >= 3 or call.attempt == plan.attempts or call.gives_up):
             return call.start
     return math.inf
 

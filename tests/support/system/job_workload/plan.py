@@ -51,6 +51,7 @@ class Plan:
         grace_s: The grace period of a worker that is told to stop.
         failure_rate: The share of calls that raise.
         durations_s: Each call takes about as long as one of these.
+        has_retries: Whether calls raise `GiveUp` and `RetryAfter`, and operators retry runs.
         attempts, catch_up, time_limit_s, max_delay_s: The options of the job.
     """
 
@@ -59,13 +60,14 @@ class Plan:
     grace_s: float
     failure_rate: float
     durations_s: tuple[float, ...]
+    has_retries: bool
     attempts: int
     catch_up: int
     time_limit_s: float | None
     max_delay_s: float | None
 
     @classmethod
-    def draw(cls, draw: random.Random) -> Plan:
+    def draw(cls, draw: random.Random, *, has_retries: bool) -> Plan:
         uses_cron = draw.random() < CRON_SHARE
         unit_s = 15.0 if uses_cron else 1.0
         durations = draw.choice(((0.01,), (0.01, 0.5, 1.5), (0.5, 1.5, 1.5, 4.0)))
@@ -75,6 +77,7 @@ class Plan:
             grace_s=draw.choice((0.0, 0.3, 2.0)) * unit_s,
             failure_rate=draw.choice((0.0, 0.2, 0.6)),
             durations_s=tuple(each * unit_s for each in durations),
+            has_retries=has_retries,
             attempts=draw.choice((1, 2, 3)),
             catch_up=draw.choice((0, 1, 1, 2, 100)),
             time_limit_s=draw.choice((None, None, 2 * unit_s)),
