@@ -14,6 +14,7 @@ from quorate.protocols.paxos.multi_paxos import ReadIndexReady
 from quorate.protocols.paxos.reconfigurable_paxos import clients as checked
 from quorate.store.api.errors import Code, Compacted, Overloaded, PermissionDenied, Unavailable
 from quorate.store.api.messages import (
+    REPEATED_QUERY_BIT,
     BallotReport,
     ErrorResponse,
     Get,
@@ -87,9 +88,9 @@ async def test_nothing_of_a_response_is_used_if_a_follower_has_another_ballot(re
     client.respond(1, result, first=1)
     assert not any(future.done() for future in futures)
     assert client.reads.store_id == 0
-    assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2)]
+    assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2 | REPEATED_QUERY_BIT)]
 
-    client.reads.on_response(ReadResponse(2, 0, 2, [None, None], STORE_ID))
+    client.reads.on_response(ReadResponse(2 | REPEATED_QUERY_BIT, 0, 2, [None, None], STORE_ID))
     assert [future.result() for future in futures] == [None, None]
 
 
@@ -130,7 +131,7 @@ async def test_the_wait_for_a_follower_begins_with_the_response_of_the_leader() 
     await asyncio.sleep(FOLLOWER_WAIT_S)
     assert client.sent() == [(UnconfirmedQuery, 1)]
     await asyncio.sleep(FOLLOWER_WAIT_S)
-    assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2)]
+    assert client.sent() == [(UnconfirmedQuery, 1), (Query, 2 | REPEATED_QUERY_BIT)]
     assert client.asked["n2"].report is None
 
 

@@ -67,6 +67,7 @@ class FastReads:
             if not is_within(self._machine.format, query):
                 return None  # as a replica does that cannot decode the query
             response = self._executor.read(self._admit(client, query), budget)
+            self._executor.statistics.count_reads_once(client, query)
             encoded = framing.encode_body(without_revision(query, response))
             room -= len(encoded)
             if room < 0:

@@ -130,9 +130,9 @@ class PendingReads:
         return [unsent.popleft() for _ in range(min(room, len(unsent)))]
 
     def _send_query(
-        self, link: Link, reads: list[PendingRead], followers: Sequence[Follower] = ()
+        self, link: Link, reads: list[PendingRead], followers: Sequence[Follower] = (), bit: int = 0
     ) -> None:
-        query_id, now = next(self._ids), self._loop.time()
+        query_id, now = next(self._ids) | bit, self._loop.time()
         self._queries[query_id] = _Query(reads, link, now, list(followers))
         self._window.on_sent(query_id, len(reads), min(read.timeout_s for read in reads), now)
         kind = messages.UnconfirmedQuery if followers else messages.Query
@@ -261,7 +261,7 @@ class PendingReads:
         if (query := self._remove(id)) is not None:
             for follower in query.awaited:
                 follower.report = None  # so later reads do not wait for this follower
-            self._send_query(query.link, query.reads)
+            self._send_query(query.link, query.reads, bit=messages.REPEATED_QUERY_BIT)
 
     # Timeouts.
 
