@@ -1,9 +1,11 @@
-"""Alembic leaves Quorate's tables alone, with the env.py that `alembic init` writes."""
+"""Alembic leaves Quorate's tables alone, or Quorate refuses to create them."""
 
 import contextlib
 import sqlite3
 import subprocess
 import sys
+from collections.abc import Callable
+from functools import partial
 from importlib import metadata
 from pathlib import Path
 from types import ModuleType
@@ -14,7 +16,9 @@ import sqlalchemy
 
 import quorate
 import quorate.sql
-from support.servers.marks import database_cases
+from quorate.sql.connection import adapt, resolve
+from support.servers.drivers import DRIVERS
+from support.servers.marks import database_cases, driver_cases
 from support.waiting import HANG_S
 
 MODELS = """
@@ -67,7 +71,7 @@ def test_a_migration_changes_only_the_tables_of_the_application(
             if kind == "postgres":
                 client.put("creates", "the store")
     with contextlib.closing(connection):
-        for create in quorate.create_fence, quorate.sql.create_outbox, quorate.sql.create_inbox:
+        for create in CREATORS:
             create(connection)
         for name in "carts", "quorate_notes":
             connection.cursor().execute(f"CREATE TABLE {name} (id INTEGER NOT NULL PRIMARY KEY)")
@@ -81,6 +85,103 @@ def test_a_migration_changes_only_the_tables_of_the_application(
 
     after = set(sqlalchemy.inspect(engine).get_table_names())
     assert (before - after, after - before) == ({"carts"}, {"orders", "alembic_version"})
+
+
+CREATORS = quorate.create_fence, quorate.sql.create_outbox, quorate.sql.create_inbox
+each_database = pytest.mark.parametrize(
+    "name", driver_cases(["sqlite3", "Session-psycopg", "aiomysql", "pymysql-mysql"])
+)
+
+
+@pytest.fixture
+def install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[str], None]:
+    """Return a function that makes a version of Alembic appear to be the installed one."""
+
+    def install(version: str) -> None:
+        folder = tmp_path / version / f"alembic-{version}.dist-info"
+        folder.mkdir(parents=True)
+        (folder / "METADATA").write_text(f"Name: alembic\nVersion: {version}\n")
+        monkeypatch.syspath_prepend(folder.parent)
+
+    return install
+
+
+async def create_all(connection: Any) -> None:
+    for create in CREATORS:
+        await resolve(create(connection))
+
+
+async def create_version_table(connection: Any) -> None:
+    await adapt(connection).execute("CREATE TABLE alembic_version (version_num VARCHAR(32))")
+
+
+@each_database
+def test_no_table_is_created_for_an_old_alembic_to_drop(
+    name: str, install: Callable[[str], None], request: pytest.FixtureRequest
+) -> None:
+    """As a text, 1.9 would come after 1.18. Tables that exist by then are no reason to refuse."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(create_version_table)
+    install("1.9.4")
+    for create in CREATORS:
+        with pytest.raises(quorate.UsageError, match=r"1\.18.*1\.9\.4"):
+            run(lambda connection, create=create: resolve(create(connection)))
+    install("1.18.0")
+    run(create_all)
+    install("1.17.2")
+    run(create_all)
+    assert run(lambda connection: resolve(quorate.sql.record_once(connection, "a")))
+
+
+@each_database
+def test_an_old_alembic_does_not_matter_in_a_database_that_it_does_not_manage(
+    name: str, install: Callable[[str], None], request: pytest.FixtureRequest
+) -> None:
+    """Another package, such as Airflow, may have brought Alembic along, and imported it."""
+    import alembic.op  # noqa: F401
+
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    install("1.16.5")
+    run(create_all)
+    assert run(lambda connection: resolve(quorate.sql.record_once(connection, "a")))
+
+
+@pytest.mark.parametrize("is_offline", [False, True])
+def test_a_migration_of_an_old_alembic_creates_no_table(
+    is_offline: bool, install: Callable[[str], None]
+) -> None:
+    """No table shows Alembic here: it has another name, or there is no server to ask."""
+    from alembic import op
+    from alembic.migration import MigrationContext
+    from alembic.operations import Operations
+
+    install("1.16.5")
+    options = {"version_table": "revisions", "as_sql": is_offline}
+    with (
+        sqlalchemy.create_engine("sqlite://", poolclass=sqlalchemy.NullPool).connect() as db,
+        Operations.context(MigrationContext.configure(db, opts=options)),
+        pytest.raises(quorate.UsageError, match=r"1\.16\.5"),
+    ):
+        quorate.sql.create_outbox(op.get_bind())
+
+
+@pytest.mark.parametrize("kind", database_cases(["postgres", "mariadb"]))
+def test_a_coordinator_creates_no_table_for_an_old_alembic_to_drop(
+    kind: str, install: Callable[[str], None], tmp_path: Path, request: pytest.FixtureRequest
+) -> None:
+    database = request.getfixturevalue(kind)
+    database.sql("CREATE TABLE alembic_version (version_num VARCHAR(32))")
+    with (
+        quorate.Client(tmp_path / "store", timeout=HANG_S) as client,
+        quorate.sql.Coordinator(client, {"shop": database.connect}, recover=False) as coordinator,
+    ):
+        install("1.16.5")
+        with pytest.raises(quorate.UsageError, match=r"1\.16\.5"):
+            coordinator.install()
+        install("1.18.0")
+        coordinator.install()
+        install("1.17.2")
+        coordinator.install()
 
 
 def test_the_entry_point_suits_each_version_of_alembic_that_has_plugins() -> None:

@@ -34,6 +34,7 @@ def create_inbox(connection: Any) -> Any:
 
     Raises:
         InvalidType: If the driver or the database is not supported.
+        UsageError: As for `create_fence`, if MySQL or Alembic is too old.
     """
     sql = adapt(connection)
     return sql.run(create_table(sql, INBOX))
@@ -55,8 +56,8 @@ def record_once(connection: Any, id: str) -> Any:
     Args:
         connection: Any connection that `fence` accepts, in a transaction. The database needs the
             table that `create_inbox` creates.
-        id: An idempotency key, such as `OutboxMessage.id` or `JobRun.id`. If several receivers in
-            one database get the same message, each must add its own prefix.
+        id: An idempotency key, such as `OutboxMessage.id`, or a job's month and customer. If
+            several receivers in one database get the same message, each must add its own prefix.
 
     Returns:
         False if this transaction or a committed one has already recorded the id, and otherwise
