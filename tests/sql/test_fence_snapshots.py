@@ -174,6 +174,25 @@ def test_the_error_rolls_back_like_the_deadlock_whose_code_it_has(shop):
 
 
 @servers("mariadb", "mariadb-as-mysql", "mysql")
+def test_a_later_fence_fails_with_a_remedy_that_works(shop):
+    """A transfer fences the payer first, and reads the payee. Another transfer then pays that one.
+
+    MySQL would answer a message of over 128 characters with another error."""
+
+    def transfer(level, token):
+        request = shop.connect(level)
+        fence(request, writer(token, "payer"))
+        query(request, "SELECT * FROM users")
+        shop.increment(writer(token, "payee")).commit()
+        fence(request, writer(token + 1, "payee"))
+        return query(request, "SELECT n FROM counter")
+
+    with pytest.raises(Exception, match=r"1213.*READ COMMITTED"):
+        transfer("REPEATABLE READ", 5)
+    assert transfer("READ COMMITTED", 7) == [(2,)]
+
+
+@servers("mariadb", "mariadb-as-mysql", "mysql")
 def test_a_branch_of_an_atomic_commit_gets_the_same_error(shop):
     request = shop.connect()
     query(request, "XA START 'old snapshot'")
