@@ -187,6 +187,27 @@ class WithRealCommits(Everywhere, TransactionTestCase):
         assert not is_locked()
         assert Counter.objects.count() == Counter.objects.using("second").count() == 1
 
+    def test_a_lock_that_is_lost_before_a_global_commit_rolls_back(self):
+        for writers in ["default"], ["default", "second"]:  # one phase, and two
+            with self.assertRaises(quorate.LockLost), coordinator.transaction() as tx:
+                tx.enlist("default")
+                tx.enlist("second")
+                with client.lock("a") as lock:
+                    for alias in writers:
+                        Counter.objects.using(alias).create()
+                client.break_lock("a")
+                while lock.held:
+                    is_locked()
+            assert tx.outcome is quorate.sql.Outcome.ABORTED
+            assert Counter.objects.count() == Counter.objects.using("second").count() == 0
+            assert coordinator.in_doubt() == []
+
+    def test_a_with_block_cannot_close_the_shared_client_or_coordinator(self):
+        for shared in client, coordinator:
+            with self.assertRaises(quorate.UsageError), shared:
+                pass
+        self.test_a_global_transaction_holds_the_lock()
+
     test_the_coordinator_works_on_the_next_tests_store = test_a_global_transaction_holds_the_lock
 
     def test_without_autocommit(self):
@@ -215,7 +236,7 @@ def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Pat
         f"DATABASES = {{'default': {default}, 'second': {second}, 'ledger': DATABASES['default']}}"
     )
     write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
-    assert "Ran 22 tests" in manage(tmp_path, "test", "--noinput")
+    assert "Ran 24 tests" in manage(tmp_path, "test", "--noinput")
 
 
 @pytest.mark.parametrize("is_held", [True, False], ids=["held", "lost"])
