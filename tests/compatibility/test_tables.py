@@ -3,6 +3,7 @@
 import contextlib
 import sqlite3
 from collections.abc import Iterator
+from datetime import UTC
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -63,7 +64,11 @@ def test_scheduled_messages_go_on(version: str) -> None:
     outbox = quorate.sql.Outbox("reminders")
     with recorded_tables(version) as database:
         expected = recorded(version, "scheduled.json")
-        assert list(changes(expected, meaning(outbox.scheduled(database)))) == []
+        # The recordings have each time in UTC, and not in the zone of its schedule.
+        listed = [
+            it._replace(scheduled=it.scheduled.astimezone(UTC)) for it in outbox.scheduled(database)
+        ]
+        assert list(changes(expected, meaning(listed))) == []
 
         sql = adapt(database)
         scheduled = ScheduledTable(sql, "reminders")

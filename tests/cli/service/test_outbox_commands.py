@@ -71,6 +71,66 @@ def test_messages_are_listed_retried_and_discarded(quorate: Quorate, ids: dict[s
     assert listed(quorate) == []
 
 
+@pytest.mark.parametrize(
+    "ids", driver_cases(["sqlite3", "psycopg", "pymysql", "pymysql-mysql"]), indirect=True
+)
+def test_all_messages_of_one_key_are_discarded(quorate: Quorate, ids: dict[str, str]) -> None:
+    """MySQL's collations take "Tenant" for "tenant", and another outbox has the same key."""
+    kinds: list[dict[str, Any]] = [{}, {}, {}, {"delay": 60}, {"repeat": 60}]
+    with closing(connect(os.environ["QUORATE_OUTBOX_DATABASE"])) as database:
+        selected, similar, other = (
+            [
+                Outbox(outbox).send(database, {}, key=key, name=kind.get("repeat") and name, **kind)
+                for kind in kinds
+            ]
+            for outbox, key, name in [
+                ("mail", "tenant", "a"), ("mail", "Tenant", "b"), ("news", "tenant", "a")
+            ]
+        )  # fmt: skip
+        sql = adapt(database)
+        sql.run(MessageTable(sql, "mail").postpone(selected[0], "gone", NEVER))
+        sql.run(MessageTable(sql, "mail").reserve([selected[1]], Reservation.SHARED))
+        database.commit()
+    code, out, _ = quorate("outbox", "discard", "mail", "--key", "tenant", "--json")
+    results = {it["id"]: it["result"] for it in json.loads(out)}
+    assert (code, results.keys()) == (0, set(selected))
+    assert [id for id in selected if results[id] != results[selected[0]]] == [selected[1]]
+    assert {it["id"] for it in listed(quorate)} == {*ids.values(), *similar}
+    assert quorate("outbox", "discard", "mail", "--key", "tenant")[0] == 0
+    assert str(len(other)) in quorate("outbox", "discard", "news", "--key", "tenant")[1]
+
+
+@pytest.mark.slow
+def test_an_interrupted_discard_leaves_its_key_blocked(
+    quorate: Quorate, ids: dict[str, str]
+) -> None:
+    """The key has a dead message and 1,001 behind it. The second batch of 1,000 fails.
+
+    Had the dead message been in the first, the relay would deliver the two that are left."""
+    with closing(connect(os.environ["QUORATE_OUTBOX_DATABASE"])) as database:
+        for _ in range(1000):
+            Outbox("mail").send(database, {}, key=HOSTILE)
+        database.execute(
+            "CREATE TRIGGER outage BEFORE DELETE ON quorate_outbox "
+            "WHEN (SELECT count(*) FROM quorate_outbox) < 5 BEGIN SELECT RAISE(ABORT, 'down'); END"
+        )
+        database.commit()
+        code, _, error = quorate("outbox", "discard", "mail", "--key", HOSTILE)
+        assert (code, "1,000" in error) == (UNAVAILABLE, True)
+        assert [it["id"] for it in listed(quorate)] == list(ids.values())
+        database.execute("DROP TRIGGER outage")
+        database.commit()
+    assert quorate("outbox", "discard", "mail", "--key", HOSTILE)[1].strip().isprintable()
+    assert [it["id"] for it in listed(quorate)] == list(ids.values())[2:]
+
+
+@pytest.mark.usefixtures("ids")
+def test_the_due_time_of_a_repeating_message_is_listed_in_utc(quorate: Quorate) -> None:
+    with closing(connect(os.environ["QUORATE_OUTBOX_DATABASE"])) as database, database:
+        Outbox("tokyo").send(database, {}, repeat="0 9 1 1 *", tz="Asia/Tokyo", name="greeting")
+    assert "-01-01 00:00:00" in quorate("outbox", "list", "tokyo")[1]
+
+
 def test_a_time_of_a_cancelled_message_is_not_retried(
     quorate: Quorate, ids: dict[str, str]
 ) -> None:
@@ -121,6 +181,8 @@ def test_mistakes_are_explained(quorate: Quorate, tmp_path: Path) -> None:
     for arguments, expected, hint in [
         (["list", "mail"], BAD_ARGUMENTS, "--database"),
         (["discard", "mail", "--database", "sqlite://"], BAD_ARGUMENTS, "--dead"),
+        (["discard", "mail", "--key", "a", "--dead"], BAD_ARGUMENTS, "--key"),
+        (["discard", "mail", "an-id", "--key", ""], BAD_ARGUMENTS, "--key"),
         (["list", "mail", "--database", "shop.db"], BAD_ARGUMENTS, "postgresql://"),
         (["list", "mail", "--database", f"sqlite:///{tmp_path}/typo"], BAD_ARGUMENTS, "typo"),
         (

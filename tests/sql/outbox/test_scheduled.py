@@ -30,8 +30,6 @@ from support.waiting import HANG_S
 
 PAST = datetime(2001, 1, 1, tzinfo=UTC)
 DAY_S = 86_400
-SATURDAYS_ID = "70cfbf99-a8f4-5f93-af5d-16a27e899595"
-"""Receivers store the ids of repeated times, so later versions must derive the same ones."""
 DATABASES = ["sqlite3", "psycopg", "pymysql", "pymysql-mysql"]
 
 
@@ -151,7 +149,8 @@ def test_a_cron_schedule_follows_its_time_zone_and_keeps_its_ids() -> None:
         saturday = datetime(2026, 3, 28, 8, tzinfo=UTC)
         with mock.patch.object(time, "time", return_value=saturday.timestamp() - 1):
             assert send(database, delay=2)[1] == saturday + timedelta(hours=23)  # summer time
-            assert send(database) == (SATURDAYS_ID, saturday)
+            id, scheduled = send(database)
+            assert scheduled == saturday
         with mock.patch.object(time, "time", return_value=saturday.timestamp()):
             assert len(enqueue(database)) == 1
             assert OUTBOX.scheduled(database)[0].scheduled == saturday + timedelta(hours=23)
@@ -159,7 +158,75 @@ def test_a_cron_schedule_follows_its_time_zone_and_keeps_its_ids() -> None:
             send(database)  # after the clock was set back
         with mock.patch.object(time, "time", return_value=saturday.timestamp()):
             assert len(enqueue(database)) == 1
-        assert database.execute("SELECT id FROM quorate_outbox").fetchall() == [(SATURDAYS_ID,)]
+        assert database.execute("SELECT id FROM quorate_outbox").fetchall() == [(id,)]
+
+
+def deliveries(repetition: str | None, *, is_sent_again: bool = False) -> list[str]:
+    """Return the ids of two occurrences in a new database. `repetition` replaces the stored one."""
+
+    def at(now_s: float) -> Any:
+        return mock.patch.object(time, "time", return_value=now_s)
+
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        with at(1):
+            OUTBOX.send(database, {}, repeat=10, name="customer-1")
+            if repetition is not None:
+                database.execute(f"UPDATE {schema.SCHEDULED} SET repetition = ?", [repetition])
+            if is_sent_again:
+                OUTBOX.send(database, {}, repeat=10, name="customer-1")
+        with at(10):
+            enqueue(database)
+        [following] = OUTBOX.scheduled(database)
+        with at(20):
+            enqueue(database)
+        ids = [message.id for message in OUTBOX.waiting(database)]
+        assert ids[1:] == [following.id]
+        return ids
+
+
+@pytest.mark.parametrize("is_sent_again", [False, True])
+@pytest.mark.parametrize("repetition", [None, '{"interval_s":10.0}'], ids=["new", "of 0.4.0"])
+def test_repeating_messages_of_two_databases_have_different_ids(
+    repetition: str | None, is_sent_again: bool
+) -> None:
+    """Two shops use the same names and times, and one receiver drops duplicates by their ids."""
+    north, south = (deliveries(repetition, is_sent_again=is_sent_again) for _ in range(2))
+    assert len({*north, *south}) == 4
+
+
+@pytest.mark.parametrize("is_sent_again", [False, True])
+def test_the_ids_follow_from_the_stored_row(is_sent_again: bool) -> None:
+    """After a failover has lost a relay's step, any later version must derive the same id again."""
+    ids = deliveries('{"interval_s":10.0,"series":"a"}', is_sent_again=is_sent_again)
+    assert ids[0] == "d920d1bf-6da3-5997-8a73-362c7f0d275c"
+
+
+def test_the_time_of_a_repeating_message_is_in_its_zone() -> None:
+    """Kathmandu is 5:45 hours ahead of UTC. Once the schedule is gone, so is its zone."""
+
+    def offsets(messages: Any) -> list[timedelta]:
+        return [message.scheduled.utcoffset() for message in messages]
+
+    async def scenario(_: World, shop: Shop) -> None:
+        received = []
+
+        async def receive(message: OutboxMessage) -> None:
+            received.append(message)
+            raise ConnectionError
+
+        shop.send({}, "key", repeat="* * * * *", tz="Asia/Kathmandu", name="a", catch_up=2)
+        ahead = [timedelta(hours=5, minutes=45)]
+        assert offsets(OUTBOX.scheduled(shop.database)) == ahead
+        await asyncio.sleep(121 - time.time() % 60)
+        shop.relay("a", receive, attempts=1)
+        await asyncio.sleep(3)  # the first occurrence is dead, and blocks the second
+        assert offsets(received) == offsets(OUTBOX.dead(shop.database)) == ahead
+        assert offsets(OUTBOX.waiting(shop.database)) == ahead
+        cancel(shop, "a")
+        assert offsets(OUTBOX.dead(shop.database)) == [timedelta(0)]
+
+    simulate(scenario)
 
 
 @pytest.mark.slow

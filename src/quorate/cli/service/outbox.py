@@ -1,8 +1,10 @@
 """`quorate outbox`: list, retry and discard the messages of an outbox, directly in its database."""
 
 import enum
-from collections.abc import Awaitable, Callable
-from datetime import datetime
+import functools
+import itertools
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from datetime import UTC, datetime
 from typing import Annotated, Any, NamedTuple
 
 from click.exceptions import Exit
@@ -23,6 +25,10 @@ from quorate.sql.sources import connector
 
 TEXT_MAX = 200
 IDLE_S = 60
+BATCH_MAX = 1000
+"""How many messages of a key are discarded in one transaction."""
+DISCARDED = "discarded"
+MAY_BE_DELIVERED = "discarded, but a relay had taken it up and may deliver it"
 
 Name = Annotated[str, Argument(metavar="OUTBOX", help="The name of the outbox.")]
 Database = Annotated[
@@ -79,8 +85,8 @@ def list_command(
 
     A waiting message is being delivered, is next in line, or awaits a retry. A scheduled or
     repeating message waits until it is due. A dead message has used up its attempts, and blocks
-    later messages with the same key. Times are in UTC. With --json, the payloads and headers are
-    included.
+    later messages with the same key. Due times are in UTC. With --json, the payloads and headers
+    are included.
     """
     states = [state] if state else list(MessageState)
 
@@ -119,6 +125,8 @@ def retry_command(
     the remaining delay is skipped. If an id belongs to neither kind of message, the command still
     retries the other messages, and exits with 1.
     """
+    if bool(ids) == dead:
+        raise UsageError("pass either the ids of messages or --dead; see `quorate outbox list`")
 
     async def retry(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
         row = await messages.find(id)
@@ -140,6 +148,13 @@ def discard_command(
         Argument(metavar="ID…", help="The ids of messages, or the names of scheduled messages."),
     ] = None,
     dead: AllDead = False,
+    key: Annotated[
+        str | None,
+        Option(
+            metavar="KEY",
+            help="Select all messages with this key, including scheduled and repeating ones.",
+        ),
+    ] = None,
     database: Database = None,
     json: Json = False,
 ) -> int:
@@ -150,35 +165,99 @@ def discard_command(
     the later occurrences.
 
     If a message is not found, the command still discards the other messages, and exits with 1.
+
+    With --key, the messages are deleted in batches, each in its own transaction. If the command is
+    interrupted, run it again. Messages that are sent in the meantime may stay.
     """
+    if sum([bool(ids), dead, key is not None]) != 1:
+        raise UsageError(
+            "pass either the ids of messages, or --dead, or --key; see `quorate outbox list`"
+        )
+    if key is not None:
+        return _discard_key(database, outbox, key, json=json)
 
     async def discard(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
         # Try the states in the order in which a message passes through them. Otherwise, a message
         # that changes its state concurrently could be missed.
         if await scheduled.drop(id) or await scheduled.cancel(id):
-            return _Change(id, True, "discarded")
+            return _Change(id, True, DISCARDED)
         if await messages.drop(id, is_reserved=False):
-            return _Change(id, True, "discarded")
+            return _Change(id, True, DISCARDED)
         if await messages.drop(id, is_reserved=True):
-            return _Change(id, True, "discarded, but a relay had taken it up and may deliver it")
+            return _Change(id, True, MAY_BE_DELIVERED)
         return _Change(id, False, f"is not the id or name of a message in outbox {outbox!r}")
 
     return _change(database, outbox, ids, discard, dead=dead, json=json)
+
+
+def _discard_key(database: str | None, outbox: str, key: str, *, json: bool) -> int:
+    changes: list[_Change] = []
+    try:
+        for batch in _discard_in_batches(database, outbox, key):
+            changes += batch
+    except Exit:
+        if changes:
+            terminal.warn(f"{len(changes):,} message(s) were discarded; run the command again.")
+        raise
+    if json:
+        terminal.print_json([change._asdict() for change in changes])
+    elif changes:
+        for id, _, result in changes:
+            if result != DISCARDED:
+                print(f"{_shown(id)}: {result}")
+        print(f"Discarded {len(changes):,} message(s) with the key {key!r}.")
+    else:
+        terminal.say(f"The outbox {outbox!r} has no messages with the key {key!r}.")
+    return 0
+
+
+def _discard_in_batches(database: str | None, outbox: str, key: str) -> Iterator[list[_Change]]:
+    """Delete the messages of a key, and yield the changes of each transaction."""
+    read = functools.partial(_in_transaction, database, outbox, is_write=False)
+    write = functools.partial(_in_transaction, database, outbox, is_write=True)
+
+    async def drop_scheduled(
+        slots: Sequence[str], _: MessageTable, scheduled: ScheduledTable
+    ) -> list[_Change]:
+        return [_Change(id, True, DISCARDED) for id in await scheduled.drop_of_key(key, slots)]
+
+    async def drop(ids: Sequence[str], messages: MessageTable, _: ScheduledTable) -> list[_Change]:
+        return [
+            _Change(id, True, MAY_BE_DELIVERED if is_reserved else DISCARDED)
+            for id, is_reserved in (await messages.drop_all(ids)).items()
+        ]
+
+    # The scheduled messages go first, because the relay may move them to the other table.
+    slots = read(lambda _, scheduled: scheduled.slots_of_key(key))
+    for batch in itertools.batched(slots, BATCH_MAX, strict=False):
+        yield write(functools.partial(drop_scheduled, batch))
+    # The newest go first. If the first batch removed the dead message that blocks the key, the
+    # relay would begin to deliver the rest.
+    ids = read(lambda messages, _: messages.ids_of_key(key))
+    for batch in itertools.batched(ids, BATCH_MAX, strict=False):
+        yield write(functools.partial(drop, batch))
 
 
 async def _read(
     state: MessageState, messages: MessageTable, scheduled: ScheduledTable, limit: int
 ) -> list[_Listed]:
     if state is MessageState.DEAD:
-        return [_Listed(state, message) for message in await messages.dead(limit)]
+        return [_Listed(state, it) for it in await scheduled.localized(await messages.dead(limit))]
     if state is MessageState.WAITING:
+        rows = await messages.waiting(limit)
+        waiting = await scheduled.localized([row.message for row in rows])
         return [
-            _Listed(state, entry.message, as_datetime(entry.due) if entry.due > 0 else None)
-            for entry in await messages.waiting(limit)
+            _Listed(state, message, as_datetime(row.due) if row.due > 0 else None)
+            for message, row in zip(waiting, rows, strict=True)
         ]
     entries = await scheduled.entries(limit, repeating=state is MessageState.REPEATING)
     return [
-        _Listed(state, message, message.scheduled, None if repetition is None else str(repetition))
+        _Listed(
+            state,
+            message,
+            message.scheduled and message.scheduled.astimezone(UTC),
+            None if repetition is None else str(repetition),
+        )
         for message, repetition in entries
     ]
 
@@ -192,9 +271,6 @@ def _change(
     dead: bool,
     json: bool,
 ) -> int:
-    if bool(ids) == dead:
-        raise UsageError("pass either the ids of messages or --dead; see `quorate outbox list`")
-
     async def change_all(messages: MessageTable, scheduled: ScheduledTable) -> list[_Change]:
         selected = ids or [message.id for message in await messages.dead(NEVER)]
         return [await change(id, messages, scheduled) for id in selected]

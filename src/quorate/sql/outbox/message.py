@@ -17,7 +17,7 @@ class OutboxMessage(NamedTuple):
 
     Attributes:
         id: A unique id that is the same in every delivery, for use as an idempotency key. Each
-            occurrence of a repeating message has its own id.
+            occurrence of a repeating message has its own id, also across databases.
         key: The ordering key that was passed to `send`, or None.
         payload: The value that was sent, decoded from JSON.
         created: When the message was sent, by the sender's clock.
@@ -26,8 +26,9 @@ class OutboxMessage(NamedTuple):
         error: A description of the most recent failure, or None.
         outbox: The name of the outbox.
         headers: The headers that were passed to `send`.
-        scheduled: The time, in UTC, for which `delay`, `at` or `repeat` scheduled the message. None
-            if the message was not scheduled.
+        scheduled: The time for which `delay`, `at` or `repeat` scheduled the message, or None. For
+            a cron expression, it is in the zone `tz` of the repeating message that has this name.
+            Otherwise, and once that message is cancelled, it is in UTC.
         name: The name that was passed to `send`, or None. A message that does not repeat loses its
             name when it becomes due.
     """
