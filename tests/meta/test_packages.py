@@ -23,6 +23,7 @@ from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
+from packaging.version import Version
 
 from quorate import __version__
 from quorate.cli.commands import EXTRAS
@@ -249,6 +250,22 @@ def find_python(tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], str
     return find
 
 
+def check_lower_bounds(requirements: list[str], frozen: str) -> None:
+    """Each lower bound is the version that was installed, and that is therefore tested.
+
+    uv skips a release that has no wheel for this Python. A user's pip would build it from source.
+    """
+    installed = dict(re.findall(r"^(\S+)==(\S+)$", frozen, re.M))
+    untested = {
+        str(needed): installed[needed.name]
+        for needed in map(Requirement, requirements)
+        if needed.marker is None or needed.marker.evaluate()
+        for bound in needed.specifier
+        if Version(bound.version) < Version(installed[needed.name])
+    }
+    assert untested == {}, "raise these bounds in pyproject.toml"
+
+
 MATRIX = [
     (extra, version, resolution)
     for extra in ("plain", *PROJECT["optional-dependencies"])
@@ -271,7 +288,10 @@ def test_each_extra_works_alone(
     package = wheel if extra == "plain" else f"{wheel}[{extra}]"
     python = install(find_python(version), tmp_path, "--resolution", resolution, package, *direct)
     assert run(python, "--version").startswith(f"Python {version}.")
-    print(run(*UV[:-1], "pip", "freeze", "--python", python))  # shown if the test fails
+    frozen = run(*UV[:-1], "pip", "freeze", "--python", python)
+    print(frozen)  # shown if the test fails
+    if resolution == "lowest-direct":
+        check_lower_bounds(direct, frozen)
     match extra:
         case "server":
             first = free_port(3)
