@@ -335,6 +335,18 @@ def test_a_mistake_in_a_file_is_explained(tmp_path: Path, old: str, new: str, wh
         read_export(file)
 
 
+@pytest.mark.parametrize("encoding", ["utf-16", "cp1252"])
+def test_a_file_must_be_saved_as_utf_8(tmp_path: Path, encoding: str) -> None:
+    """Editors on Windows save a file in these encodings, or as UTF-8 with a byte order mark."""
+    file = tmp_path / "bank.json"
+    text = encode_export(replace(EXPORT, state={"balances": Raw('{"Zoë":1}'.encode())})).decode()
+    file.write_text(text, encoding)
+    with pytest.raises(UsageError, match="UTF-8"):
+        read_export(file)
+    file.write_text(text, "utf-8-sig")
+    assert "Zoë" in encode_export(read_export(file)).decode()
+
+
 def test_a_value_that_does_not_fit_the_schema_is_rejected(tmp_path: Path) -> None:
     """Every running program would fail on a balance that is text."""
     file = tmp_path / "bank.json"

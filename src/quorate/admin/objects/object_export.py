@@ -181,6 +181,12 @@ def read_export(path: Path) -> Export:
             raise BadMessage(f'"format" must be {FORMAT}, got {outline["format"]!s:.20}')
         export: Export = msgspec.json.decode(text, type=prepared(Export))
         export.check()
+    except UnicodeDecodeError as error:
+        line = error.object.count(b"\n", 0, error.start) + 1
+        raise UsageError(
+            f"cannot import {path}: line {line} is not UTF-8; save the file as UTF-8. Nothing was "
+            "changed"
+        ) from None
     except (BadMessage, ValueError, *DECODE_ERRORS) as error:
         raise UsageError(f"cannot import {path}: {error}. Nothing was changed") from None
     return export
