@@ -1,6 +1,7 @@
 """Whether this process runs in a container, and whether it was deployed there or is being tried."""
 
 import os
+import re
 import sys
 from pathlib import Path
 
@@ -19,6 +20,8 @@ LAUNCHERS = frozenset(
     {"tini", "tini-static", "docker-init", "dumb-init", "catatonit", "podman-init", "uv"}
 )
 """Programs that only start the command of a container, and wait for it."""
+SHELLS = frozenset({"sh", "ash", "bash", "dash", "ksh", "mksh", "zsh"})
+"""One of these runs the shell form of Docker's `CMD`, or a container's entry script."""
 
 
 def is_inside() -> bool:
@@ -42,8 +45,8 @@ def is_deployed() -> bool:
 
 
 def _is_first_program() -> bool:
-    """Return whether process 1 is this program or its server, with no shell between the two."""
-    pid = os.getpid()
+    """Return whether process 1 is this program or its server, or only serves to start them."""
+    pid, is_below_shell = os.getpid(), False
     while pid != 1:
         child = process_info.origin(pid)
         parent = child and process_info.origin(child.parent)
@@ -52,11 +55,31 @@ def _is_first_program() -> bool:
         # Process 1 also adopts orphans, such as a daemon on an ordinary machine, or a program that
         # a shell has left running. An orphan is in the session of whoever started it.
         is_launched = parent.name in LAUNCHERS and child.session in (pid, parent.session)
-        is_worker = child.session == parent.session and (child.is_fork or _is_python(child.parent))
-        if not (is_launched or is_worker):
+        is_own_child = child.session == parent.session
+        # A job of CI is a script too, and a shell below Python is that of a notebook or an editor.
+        is_scripted = is_own_child and not os.environ.get("CI") and _runs_script(child.parent)
+        is_server = not is_below_shell and (child.is_fork or _is_python(child.parent))
+        if not (is_launched or is_scripted or (is_own_child and is_server)):
             return False
-        pid = child.parent
+        pid, is_below_shell = child.parent, is_below_shell or is_scripted
     return True
+
+
+def _runs_script(pid: int) -> bool:
+    """Return whether a process is a shell whose commands come from `-c` or a file, not stdin."""
+    words = iter(process_info.command_line(pid))
+    if (name := os.path.basename(next(words, ""))) == "busybox":
+        name = next(words, "")
+    if name.removeprefix("-") not in SHELLS:  # the name of a login shell begins with a hyphen
+        return False
+    for word in words:
+        if not word.startswith(("-", "+")):
+            return word != "/dev/stdin"
+        if re.fullmatch(r"-\w*s\w*", word):  # the other words are arguments for the commands
+            return False
+        if re.fullmatch(r"[-+]\w*[oO]|--rcfile|--init-file", word):
+            next(words, None)  # the value of the option, as in `-o pipefail`
+    return False
 
 
 def _is_python(pid: int) -> bool:

@@ -366,32 +366,52 @@ def python(code: str) -> list[str]:
     return [sys.executable, "-c", f"import os, subprocess, sys\n{code}"]
 
 
+SCRIPT = f"{PYTHON}; true"  # a shell may replace itself by its last command
+CONTAINERS = {
+    "first": (python(CHECK), True),
+    "fork": (python(f"os.wait() if os.fork() else exec({CHECK!r})"), True),  # as gunicorn does
+    "child": (python(f"subprocess.run({python(CHECK)})"), True),  # as uvicorn and supervisord do
+    "init": (["./tini", "-c", SCRIPT], True),
+    "shell": (["sh", "-c", SCRIPT], True),
+    "shell with options": (["bash", "-euo", "pipefail", "-c", SCRIPT], True),
+    "subshell": (["sh", "-c", f"({SCRIPT}) & wait"], True),
+    "entry script": (["./entry"], True),
+    "init and entry script": (["./tini", "-c", "./entry; true"], True),
+    "server": (["sh", "-c", shlex.join(python(f"subprocess.run({python(CHECK)})")) + "; :"], True),
+    "CI without a shell": (["env", "CI=true", *python(CHECK)], True),
+    "CI": (["env", "CI=true", "sh", "-c", SCRIPT], False),
+    "stdin": (["sh"], False),
+    "stdin with options": (["bash", "-eo", "pipefail"], False),
+    "stdin with arguments": (["sh", "-s", "production"], False),
+    "stdin by its name": (["sh", "/dev/stdin"], False),
+    "stdin below a shell": (["sh", "-c", "sh; true"], False),
+    "other program": (["sh", "-c", "xargs -a /dev/null ./entry; true"], False),
+    "editor": (python(f"os.system({SCRIPT!r})"), False),  # a shell below a Python server
+    "notebook": (python(f"sys.modules['ipykernel'] = sys; {CHECK}"), False),
+    "service": (["sh", "-c", f"setsid {SCRIPT}"], False),  # as under systemd
+}
+
+
 @pytest.mark.external
-@pytest.mark.parametrize(
-    ("command", "is_deployed"),
-    [
-        (python(CHECK), True),
-        (python(f"os.wait() if os.fork() else exec({CHECK!r})"), True),  # as gunicorn does
-        (python(f"subprocess.run({python(CHECK)})"), True),  # as uvicorn and supervisord do
-        (["./tini", "-c", f"{PYTHON}; true"], True),
-        (["sh", "-c", f"{PYTHON}; true"], False),
-        (python(f"os.system({PYTHON + '; true'!r})"), False),  # a shell below a Python server
-        (python(f"sys.modules['ipykernel'] = sys; {CHECK}"), False),
-        (["sh", "-c", f"setsid {PYTHON}; true"], False),  # as a service of systemd
-    ],
-    ids=["first", "fork", "child", "init", "shell", "agent", "notebook", "service"],
-)
-def test_a_container_is_deployed_if_its_first_process_is_the_program(
-    command: list[str], is_deployed: bool, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("container", CONTAINERS)
+def test_a_container_is_deployed_if_its_command_starts_the_program(
+    container: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Each command is process 1 of a real namespace. A shell named tini stands for that init."""
+    """Each command is process 1 of a real namespace. A shell named tini stands for that init.
+
+    The same script is in the file `entry`, and on stdin.
+    """
+    command, is_deployed = CONTAINERS[container]
+    Path("entry").write_text(f"#!/bin/sh\n{SCRIPT}\n")
+    os.chmod("entry", 0o700)
+    monkeypatch.delenv("CI", raising=False)
     monkeypatch.delenv("container")
     monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")
     require_namespaces()
     os.symlink("/bin/sh", "tini")
     namespace = [program("unshare"), "--map-root-user", "--pid", "--fork", "--mount-proc"]
     done = subprocess.run(
-        [*namespace, *command], input="", capture_output=True, text=True, check=False
+        [*namespace, *command], input=SCRIPT, capture_output=True, text=True, check=False
     )
     assert done.stdout.strip() == str(is_deployed), done.stderr
 
