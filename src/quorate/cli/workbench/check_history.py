@@ -20,10 +20,10 @@ from quorate.properties.history.edn import Symbol, read_edn
 from quorate.properties.history.entries import Entry, operations_of
 from quorate.properties.history.linearizability import STEPS_MAX
 from quorate.properties.history.models import MODELS
-from quorate.properties.history.parse import read_entries, split_keys
+from quorate.properties.history.parse import ignored_times, read_entries, split_keys
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
-from quorate.properties.history.timestamps import positions, why_times_are_ignored
+from quorate.properties.history.timestamps import positions
 from quorate.properties.history.values import to_json_value, with_type
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
@@ -88,7 +88,8 @@ def history_command(
     FILE is a Jepsen history, or JSON lines with two entries for each operation. The invocation
     looks like {"process": 0, "type": "invoke", "f": "write", "value": 3}. The completion has the
     "type" ok, fail or info (outcome unknown), and the result as its "value". In a history of
-    several objects, "key" names the object.
+    several objects, "key" names the object. The lines must be in chronological order, unless each
+    has a "time".
     """
     began = time.perf_counter()
     known = find_model(model, initial) if model else None
@@ -117,10 +118,9 @@ def history_command(
 def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
     """Read the entries of a history, and warn if it is unclear how to order them."""
     entries = read_entries(history, independent)
-    timed = [(entry.process, entry.time) for entry in entries]
-    if why := why_times_are_ignored(timed):
-        terminal.warn(f"quorate: ordering operations by line, not by timestamp, because {why}")
-    elif not isinstance(positions(timed), range):
+    if warning := ignored_times(entries):
+        terminal.warn(f"quorate: {warning}")
+    elif not isinstance(positions([(entry.process, entry.time) for entry in entries]), range):
         terminal.warn(
             "quorate: ordering operations by timestamp, not by line: if clients ran on several "
             "hosts, the verdict is only as reliable as their clocks"

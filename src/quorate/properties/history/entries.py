@@ -26,7 +26,8 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """One line of a log, which records the call or the end of an operation.
 
     `value` is the argument in a call, and the result at the end of an operation. `time` is a number
-    in any unit, or a string in ISO 8601 format.
+    in any unit, or a string in ISO 8601 format. If there is none, `unread_time` says where else the
+    line seems to have a time.
     """
 
     process: int | str | None
@@ -35,6 +36,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     key: Any = None
     value: Any = None
     time: Any = None
+    unread_time: str = ""
 
 
 def operations_of(entries: Sequence[Entry]) -> tuple[RecordedOperation, ...]:

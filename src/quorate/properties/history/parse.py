@@ -9,6 +9,7 @@ import io
 import json
 import re
 import sys
+import warnings
 import zlib
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -28,7 +29,12 @@ from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.entries import Entry, operations_of, pair_entries
 from quorate.properties.history.models import RecordedOperation
-from quorate.properties.history.timestamps import to_number
+from quorate.properties.history.timestamps import (
+    DATE_AND_TIME,
+    field_with_time,
+    to_number,
+    why_times_are_ignored,
+)
 from quorate.properties.history.values import to_json_value
 
 NEMESIS = ":nemesis"
@@ -49,13 +55,29 @@ def read_history(
             None, this is detected automatically, provided that some call has the value `[key nil]`.
 
     Returns:
-        The operations in the order of their calls, without those that failed.
+        The operations in the order of their calls, without those that failed. If the file has times
+        that cannot be used, that is the order of the lines, and a warning says so.
 
     Raises:
         UsageError: If the file cannot be read, is not a history, has more than 512 MiB, or is
             nested more than 100 levels deep.
     """
-    return operations_of(read_entries(path, independent))
+    entries = read_entries(path, independent)
+    if warning := ignored_times(entries):
+        warnings.warn(warning, stacklevel=2)
+    return operations_of(entries)
+
+
+def ignored_times(entries: Sequence[Entry]) -> str:
+    """Return a warning if the entries have times that do not decide their order, or else ""."""
+    # The files of two clients are concatenated. By its lines, all of one client's operations come
+    # first, so a stale read would pass.
+    why = why_times_are_ignored([(entry.process, entry.time) for entry in entries])
+    for at, entry in enumerate(entries, start=1):
+        if entry.unread_time:
+            why = f'entry {at} has a time {entry.unread_time}; only the field "time" is read'
+            break
+    return f"ordering operations by line, not by timestamp, because {why}" if why else ""
 
 
 def read_entries(path: Path | str, independent: bool | None = None) -> list[Entry]:
@@ -149,6 +171,7 @@ _PASTED = re.compile(rf"\s*+(\S++)\s++{_KINDS}\s++(\S++)(?:\s++(.*))?")
 """Matches an operation whose tabs have become spaces, as happens after copy and paste."""
 _PASTED_IN_LOG = re.compile(rf"(?<!\S)({NEMESIS}|[^\s:{{]\S*+)\s++{_KINDS}\s++(:\S++)(?:\s++(.*))?")
 """Like `_PASTED`, within a line. It must not match prose, or a printed map such as `:type :ok`."""
+_ENTRY_START = re.compile(rf"\{{|{_KINDS}")
 _JSON_TYPE = re.compile(r'"type"\s*+:\s*+"(?:invoke|ok|fail|info)"')
 _JOINED = re.compile(rf"(?<!\S)\d++\s++{_KINDS}\s++:\w")
 _DAMAGED = re.compile(
@@ -167,6 +190,7 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
                     yield from _of_map(item)
             return
         in_log = False
+        stamp = ""
         opening = ("{", "[") if text.lstrip().startswith("[") else "{"
         while at < len(text):
             end = text.index("\n", at)
@@ -174,11 +198,16 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
             in_log = in_log or _LOGGED.match(line) is not None
             if _has_json_entry(line) if in_log else line.lstrip().startswith(opening):
                 entries, at = _json(text, text.index("{", at) if in_log else at, end)
-                yield from entries
-                continue
-            if line.strip():
-                yield from _of_line(line, in_log)
-            at = end + 1
+            else:
+                entries = [*_of_line(line, in_log)] if line.strip() else []
+                at = end + 1
+            # The times in front of a log's lines matter only if they contradict their order.
+            if entries and (found := DATE_AND_TIME.search(_ENTRY_START.split(line, 1)[0])):
+                if found[0] < stamp and entries[0].time is None:
+                    where = "in front of it that is earlier than that of the entry before"
+                    entries[0] = msgspec.structs.replace(entries[0], unread_time=where)
+                stamp = found[0]
+            yield from entries
     except ValueError as error:  # including those of msgspec
         at = error.at if isinstance(error, NotEdn) else at
         number = text.count("\n", 0, at) + 1
@@ -189,7 +218,7 @@ _entry_of = msgspec.json.Decoder(prepared(Entry)).decode
 _any_json = json.JSONDecoder().raw_decode
 
 
-def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
+def _json(text: str, at: int, end: int) -> tuple[list[Entry], int]:
     """Parse the JSON object or array at `at`, and return its entries and the position after it.
 
     The value may span several lines, and may use Python's extensions to JSON, such as NaN.
@@ -198,13 +227,24 @@ def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
     if line.count("[") + line.count("{") > HISTORY_DEPTH_MAX:
         check_json_depth(line, HISTORY_DEPTH_MAX)
     try:
-        return [_entry_of(line)], end + 1
+        entry = _entry_of(line)
+        if entry.time is None:
+            entry = _with_unread_time(entry, msgspec.json.decode(line))
+        return [entry], end + 1
     except msgspec.DecodeError:
         check_json_depth(text, HISTORY_DEPTH_MAX, at)
         value, end = _any_json(text, end - len(line.lstrip()))
-    return msgspec.convert(
-        to_json_value(value if isinstance(value, list) else [value]), prepared(list[Entry])
-    ), end
+    objects = to_json_value(value if isinstance(value, list) else [value])
+    entries = msgspec.convert(objects, prepared(list[Entry]))
+    return [_with_unread_time(*pair) for pair in zip(entries, objects, strict=True)], end
+
+
+def _with_unread_time(entry: Entry, fields: dict[str, Any]) -> Entry:
+    """Note in an entry without a `time` whether another of its fields seems to hold one."""
+    others = {name: value for name, value in fields.items() if name not in Entry.__struct_fields__}
+    if entry.time is None and (name := field_with_time(others)):
+        return msgspec.structs.replace(entry, unread_time=f"in the field {name!r:.60}")
+    return entry
 
 
 def _has_json_entry(line: str) -> bool:
@@ -266,7 +306,7 @@ def _entry(fields: dict[str, Any]) -> Entry:
     process = names["process"]
     known = {"process": int(process) if process.isdecimal() else process}
     rest = {name: fields.get(name) for name in ("value", "key", "time")}
-    return msgspec.convert(names | known | rest, prepared(Entry))
+    return _with_unread_time(msgspec.convert(names | known | rest, prepared(Entry)), fields)
 
 
 def _looks_independent(entries: Sequence[Entry]) -> bool:

@@ -1,11 +1,23 @@
 """Finds out when the entries of a log happened, even if each client wrote its own part."""
 
+import math
+import re
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
+from decimal import Decimal
 from typing import Any
 
 from quorate.properties.history.edn import Tagged
+
+DATE_AND_TIME = re.compile(r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d[\d:.,]*")
+UNIX_TIME_MIN = 10**9
+"""A number from here on is probably a time since 1970, in seconds or in a smaller unit."""
+_DECIMAL = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d{1,3})?")
+_TIME_WORD = re.compile(
+    r"(?!timeout).*(time|stamp|clock|nano|micro|milli).*|ts?|[mnu]s|secs?|seconds|at|when|date|now|instant"
+    r"|start(ed)?|begin|began|end(ed)?|finish(ed)?|elapsed|wall|mono(tonic)?|epoch|unix|ticks?"
+)
 
 
 def positions(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
@@ -22,11 +34,14 @@ def positions(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
 
 
 def why_times_are_ignored(entries: Sequence[tuple[Any, Any]]) -> str | None:
-    """Explain why the times cannot be used to sort a log that is out of order.
+    """Explain why the times cannot be used to sort a log that may be out of order.
 
     Returns None if the times can be used, or if they are already in order.
     """
     times = [to_number(time) for _, time in entries]
+    for at, ((_, given), time) in enumerate(zip(entries, times, strict=True), start=1):
+        if time is None and given is not None:
+            return f"the time of entry {at} is neither a number nor in ISO 8601: {given!r:.60}"
     known = [time for time in times if time is not None]
     if sorted(known) == known:
         return None
@@ -48,11 +63,25 @@ def to_number(time: Any) -> Any:
     if isinstance(time, Tagged):
         time = time.value  # #inst "…"
     if isinstance(time, str):
-        if time.isdecimal():  # JSON often has 64-bit numbers as text
-            return int(time)
+        time = time.strip()
+        if _DECIMAL.fullmatch(time):  # JSON often has numbers as text, which a float would round
+            return Decimal(time)
         try:
             time = datetime.fromisoformat(time)
         except ValueError:
             return None
         return time.replace(tzinfo=time.tzinfo or UTC).timestamp()
-    return time if type(time) in (int, float) else None
+    return time if type(time) is int or (type(time) is float and math.isfinite(time)) else None
+
+
+def field_with_time(fields: Mapping[str, Any]) -> str:
+    """Return the name of a field that seems to hold a time, by its name or its value, or ""."""
+    for name, value in fields.items():
+        if isinstance(value, dict) and field_with_time(value):
+            return name
+        words = re.findall(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+", name)
+        is_named = any(_TIME_WORD.fullmatch(word.lower()) for word in words)
+        is_dated = isinstance(value, str) and DATE_AND_TIME.match(value)
+        if value is not None and (is_named or is_dated or (to_number(value) or 0) >= UNIX_TIME_MIN):
+            return name
+    return ""
