@@ -54,7 +54,7 @@ class ConfinedTree:
             _reject_link(name, at)
             if not at:
                 return files.open_descriptor(name, flags | _NO_FOLLOW, mode)
-            return os.open(name, flags | _NO_FOLLOW | _NO_BLOCK, mode, **at)
+            return files.open_descriptor(name, flags | _NO_FOLLOW | _NO_BLOCK, mode, **at)
 
     def status(self, path: Path) -> os.stat_result | None:
         """Return the status of a file or of a link itself, or None if there is none."""
@@ -79,7 +79,7 @@ class ConfinedTree:
         """Create a directory, whose parent must exist."""
         with self._locate(path) as (name, at):
             try:
-                os.mkdir(name, **at)
+                files.create_directory(name, **at)
             except FileExistsError:
                 if not exist_ok:
                     raise

@@ -2,6 +2,8 @@
 
 On Windows, a file that was opened here can be renamed and deleted while it is open, as on Unix.
 It cannot be replaced by another.
+
+What root creates here in another user's directory belongs to that user; see `ownership`.
 """
 
 import contextlib
@@ -13,6 +15,8 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
+
+from quorate._platform.ownership import StrPath, foreign_directory, hand_over
 
 if sys.platform == "win32":
     from quorate._platform import win32
@@ -31,11 +35,49 @@ IN_USE_RETRY_S = 0.02
 """On Windows, a virus scanner or an indexer may open any file for a moment."""
 
 
-def open_descriptor(path: str | os.PathLike[str], flags: int, mode: int) -> int:
+def open_descriptor(path: StrPath, flags: int, mode: int = 0o666, dir_fd: int | None = None) -> int:
     """Open a file like `os.open`. On Windows, `mode` decides only whether a new file is private."""
     if sys.platform == "win32":
         return win32.open_file(path, flags, private=not mode & 0o077)
-    return os.open(path, flags, mode)
+    if flags & os.O_CREAT:
+        with foreign_directory(path, dir_fd) as directory:
+            fd = None if directory is None else _create_in(directory, path, flags, mode)
+            if fd is not None:
+                return fd
+    return os.open(path, flags, mode, dir_fd=dir_fd)
+
+
+def _create_in(directory: int, path: StrPath, flags: int, mode: int) -> int | None:
+    """Create a file for the owner of its directory. Returns None if the file exists."""
+    name = Path(path).name
+    try:
+        fd = os.open(name, flags | os.O_EXCL, mode, dir_fd=directory)
+    except FileExistsError:
+        return None
+    try:
+        hand_over(name, directory, fd)
+    except OSError:
+        os.close(fd)
+        raise
+    return fd
+
+
+def create_directory(path: StrPath, mode: int = 0o777, dir_fd: int | None = None) -> None:
+    """Create a directory like `os.mkdir`."""
+    with foreign_directory(path, dir_fd) as directory:
+        if directory is None:
+            return os.mkdir(path, mode, dir_fd=dir_fd)
+        os.mkdir(Path(path).name, mode, dir_fd=directory)
+        hand_over(Path(path).name, directory)
+
+
+def create_directories(path: Path, mode: int = 0o777) -> None:
+    """Create a directory and its parents, as far as they are missing."""
+    for missing in reversed([each for each in (path, *path.parents) if not each.exists()]):
+        with contextlib.suppress(FileExistsError):
+            create_directory(missing, mode)
+    if not stat.S_ISDIR(path.stat().st_mode):
+        raise NotADirectoryError(errno.ENOTDIR, os.strerror(errno.ENOTDIR), str(path))
 
 
 def read_at(fd: int, size: int, offset: int) -> bytes:
@@ -133,15 +175,14 @@ def replacing(
         temporary: The name of the new file during the block, in the same directory.
         mode: The mode of the new file.
         opener: Opens the directory.
-        inherits_owner: Whether, on Unix, the file gets the owner of the file that it replaces, or
-            else of the directory.
+        inherits_owner: Whether, on Unix, the file gets the owner of the file that it replaces.
     """
     with contextlib.ExitStack() as stack:
         flags, beside = os.O_WRONLY | os.O_CREAT | os.O_EXCL, path.with_name(temporary)
         directory = None
         if USES_DESCRIPTORS:
             directory = stack.enter_context(_opened_directory(path.parent, opener))
-            fd = os.open(temporary, flags, mode, dir_fd=directory)
+            fd = open_descriptor(temporary, flags, mode, directory)
             stack.callback(_discard_within, directory, temporary)
         else:
             fd = open_descriptor(beside, flags, mode)
@@ -171,11 +212,8 @@ def write_atomically(path: Path, temporary: str, data: bytes, mode: int, opener:
 
 def _inherit_owner(fd: int, directory: int, name: str) -> None:
     assert sys.platform != "win32"
-    try:
+    with contextlib.suppress(FileNotFoundError, PermissionError):
         owner = os.stat(name, dir_fd=directory, follow_symlinks=False)
-    except FileNotFoundError:
-        owner = os.fstat(directory)
-    with contextlib.suppress(PermissionError):
         os.fchown(fd, owner.st_uid, owner.st_gid)
 
 
@@ -205,11 +243,10 @@ def make_private_directory(path: Path, *, parents: bool = False) -> None:
     """Create a directory that only its owner can use. Raises FileExistsError if it exists."""
     if parents:
         # Whatever the umask, no other user may rename the directory and put their own in its place.
-        for parent in reversed([parent for parent in path.parents if not parent.exists()]):
-            parent.mkdir(mode=0o755, exist_ok=True)
+        create_directories(path.parent, 0o755)
     if sys.platform == "win32":
         return win32.create_private_directory(path)
-    path.mkdir(mode=0o700)
+    create_directory(path, 0o700)
 
 
 def protect_entries(directory: Path, opener: Opener) -> None:

@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from quorate._platform import ownership
+
 if sys.platform == "win32":
     from quorate._platform import loopback_sockets
 
@@ -30,7 +32,9 @@ async def listen(protocol: Callable[[], asyncio.Protocol], path: Path) -> asynci
 
     if sys.platform == "win32":
         return await loopback_sockets.listen(protocol, path)
-    return await asyncio.get_running_loop().create_unix_server(protocol, path.name)
+    server = await asyncio.get_running_loop().create_unix_server(protocol, path.name)
+    _hand_over(path.name)
+    return server
 
 
 def listen_for_pings(path: Path) -> socket.socket:
@@ -40,8 +44,15 @@ def listen_for_pings(path: Path) -> socket.socket:
     path.unlink(missing_ok=True)
     listener = socket.socket(socket.AF_UNIX)
     listener.bind(path.name)
+    _hand_over(path.name)
     listener.listen()
     return listener
+
+
+def _hand_over(name: str) -> None:
+    with ownership.foreign_directory(name) as directory:
+        if directory is not None:
+            ownership.hand_over(name, directory)
 
 
 async def connect(protocol: asyncio.Protocol, path: Path) -> asyncio.Transport:

@@ -89,7 +89,8 @@ def enter_directory(directory: Path) -> Path:
     """Prepare this process to serve a directory, and return the path by which to use it.
 
     On Unix, the directory becomes the working directory: the paths of its sockets are then short,
-    and it can be renamed. Root becomes its owner, who must be able to use the files later.
+    and it can be renamed. Root becomes its owner, whose programs can then replace this process,
+    unless that user could not run it.
     """
     if sys.platform == "win32":  # a working directory cannot be deleted, not even the client's
         directory = directory.absolute()
@@ -97,11 +98,29 @@ def enter_directory(directory: Path) -> Path:
         return directory
     os.chdir(directory)
     owner = os.stat(".")
-    if os.geteuid() == 0 and owner.st_uid != 0:
-        os.setgroups([])
+    if os.geteuid() == 0 and owner.st_uid != 0 and _can_run_as(owner):
         os.setgid(owner.st_gid)
         os.setuid(owner.st_uid)
     return Path()
+
+
+def _can_run_as(owner: os.stat_result) -> bool:
+    """Return whether root can become a user who reaches this installation and working directory."""
+    # In a container, root's Python may lie in /root, while the volume belongs to a user of the
+    # host. As that user, this process would fail at its next import.
+    assert sys.platform != "win32"
+    needed = os.__file__, __file__, sys.prefix, os.getcwd()
+    group = os.getegid()
+    try:
+        os.setgroups([])
+        os.setegid(owner.st_gid)
+        os.seteuid(owner.st_uid)
+        return all(os.access(path, os.R_OK, effective_ids=True) for path in needed)
+    except OSError:  # root lacks the capability
+        return False
+    finally:
+        os.seteuid(0)
+        os.setegid(group)
 
 
 def user_id(*, effective: bool = False) -> int | None:

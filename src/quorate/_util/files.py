@@ -2,19 +2,21 @@
 
 If root runs a repair command in a data directory, the directory's owner could replace a file with a
 symbolic link to /etc/shadow, and root would read or overwrite that file on the owner's behalf. So
-when these functions run as root, they follow only symbolic links that root owns.
+when these functions run as root, they follow only symbolic links that root owns, and what they
+create in another user's directory belongs to that user.
 """
 
 import contextlib
 import errno
+import itertools
 import os
 import secrets
 import stat
 from collections.abc import Iterator
 from pathlib import Path
 
-from quorate._platform import files
-from quorate._platform.processes import user_id
+from quorate._platform import files, shell
+from quorate._platform.processes import user_id, user_name
 from quorate._util.input_limits import SETTINGS_BYTES_MAX, read_at_most
 from quorate.errors import UsageError
 
@@ -28,13 +30,49 @@ def explain_os_errors(problem: str, advice: str = "") -> Iterator[None]:
         yield
     except OSError as error:
         message = f"{problem}: {error.strerror}"
+        advice = chown_advice(error) or advice
         raise UsageError(f"{message}; {advice}" if advice else message) from error
+
+
+def chown_advice(error: BaseException | None, *own: Path) -> str:
+    """Return how to get back what root has left in this user's way, or "" if that is not the cause.
+
+    Args:
+        error: An error, which may have been caused by a PermissionError.
+        own: The files and directories that must belong to this user. Without them, there is advice
+            only for what lies in a directory of this user, so never for /etc.
+    """
+    while error is not None and not isinstance(error, PermissionError):
+        error = error.__cause__
+    if error is None or not error.filename or not (me := user_id(effective=True)):
+        return ""
+    path = Path(os.path.abspath(error.filename))
+    owners = {}  # from the file upwards
+    for each in path, *path.parents:
+        with contextlib.suppress(OSError):
+            owners[each] = each.stat().st_uid
+    of_root = [*itertools.takewhile(lambda each: owners[each] == 0, owners)]
+    given = [Path(os.path.abspath(each)) for each in own if os.path.exists(each)]
+    if not of_root:
+        return ""
+    if not any(map(of_root[0].is_relative_to, given)):
+        given = of_root[-1:] if owners.get(of_root[-1].parent) == me else []
+    return chown_command(of_root[0], *given) if given else ""
+
+
+def chown_command(found: Path, *paths: Path) -> str:
+    """Return the advice to give `paths` to this user, because `found` belongs to root."""
+    me = user_name(user_id(effective=True) or 0)
+    return (
+        f"{found} belongs to root, as after a command under sudo. If it should belong to {me}, "
+        f"run `sudo chown -R {shell.join((me, *map(str, paths)))}`"
+    )
 
 
 def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
     """Create or replace a file atomically and durably. A link at `path` is replaced, not followed.
 
-    The file gets the owner of the file it replaces, or else of the directory. Raises OSError.
+    The file keeps the owner of the file that it replaces. Raises OSError.
     """
     files.write_atomically(path, temporary_beside(path).name, data, mode, open_file)
 
@@ -102,7 +140,7 @@ def _open_stepwise(path: Path, flags: int, mode: int) -> int:
             name = parts.pop(0)
             if (target := _link_target(name, current)) is None:
                 how = os.O_RDONLY | os.O_DIRECTORY if parts else flags
-                following = os.open(name, how | os.O_NOFOLLOW, mode, dir_fd=current)
+                following = files.open_descriptor(name, how | os.O_NOFOLLOW, mode, current)
                 os.close(current)
                 current = following
             elif (links := links + 1) > LINKS_MAX:

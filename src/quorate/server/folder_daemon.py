@@ -35,7 +35,7 @@ lazy from msgspec.structs import replace
 
 from quorate._platform import file_locks, local_sockets, processes
 from quorate._platform.files import protect_entries
-from quorate._util.files import open_file
+from quorate._util.files import chown_advice, open_file
 from quorate.server.folder_health import HANG_TIMEOUT_S, start_health_thread, wait_for_response
 from quorate.server.folder_marker import ServedElsewhere, marked, remove_abandoned_markers
 from quorate.store.api.folder_layout import (
@@ -271,7 +271,8 @@ def main(path: Path, *, replaces: bool = False, is_embedded: bool = False) -> No
             return
         file_locks.unlock_for_process(lock)
     except OSError as error:
-        sys.exit(f"cannot use the folder {path}: {error.strerror or error}")
+        reason = chown_advice(error, path) or error.strerror or error
+        sys.exit(f"cannot use the folder {path}: {reason}")
 
     # Load the modules once, so that each child starts at once.
     if is_embedded:

@@ -392,8 +392,8 @@ class FileSystem:
         self._removed += 1
         return str(self._trash / str(self._removed))
 
-    def mkdir(self, path: Any, mode: int = 0o777) -> None:
-        """Like os.mkdir."""
+    def mkdir(self, path: Any, mode: int = 0o777, *, dir_fd: int | None = None) -> None:
+        """Like os.mkdir. The path is absolute, so `dir_fd` has no effect."""
         text = os.fspath(path)
         _mkdir(text, mode)
         self._names.append((os.path.dirname(text), lambda: shutil.rmtree(text), ""))

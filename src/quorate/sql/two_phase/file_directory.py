@@ -194,7 +194,7 @@ class FileDirectory(Participant[StagedFiles]):
         # A directory cannot replace one that has entries, so concurrent calls agree on one id.
         draft = self._root / f"{STATE_DIRECTORY}-{identity}"
         check_links(self._root)
-        self._root.mkdir(parents=True, exist_ok=True)
+        files.create_directories(self._root)
         directory = self._directory
         try:
             for path in draft, draft / self._incoming.name, draft / self._prepared.name:

@@ -142,7 +142,7 @@ def prepare_folder(connection: ConnectionString, node: str) -> Path:
 def _directory_advice(connection: ConnectionString) -> str:
     return (
         f"make {connection.directory} a directory that belongs to the service's user, with all "
-        f"its contents. For a new cluster, you can also {_OTHER_DIRECTORY}"
+        f"its contents (`chown -R`). For a new cluster, you can also {_OTHER_DIRECTORY}"
     )
 
 

@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 lazy import tomllib
 
+from quorate._platform.files import open_descriptor
 from quorate.store.config.default_folder import NAME
 
 
@@ -23,7 +24,7 @@ def hide_from_hatch(folder: Path) -> str:
     patterns = {os.fsencode(pattern) for pattern in (NAME, f"**/{NAME}", anchored)}
     reason = "because hatch would otherwise put its data into a source distribution"
     try:
-        with file.open("a+b") as ignored:
+        with open(file, "a+b", opener=open_descriptor) as ignored:
             ignored.seek(0)
             text = ignored.read()
             if patterns.intersection(line.strip().removesuffix(b"/") for line in text.splitlines()):

@@ -13,6 +13,7 @@ from urllib.parse import unquote
 
 import msgspec
 
+from quorate._platform.files import create_directories
 from quorate.recipes.locks.fencing.files import POLL_S, TokenFile
 from quorate.recipes.locks.fencing.tokens import (
     HEADER,
@@ -61,7 +62,7 @@ class FenceMiddleware:
     def __init__(self, app: App, directory: str | os.PathLike[str]) -> None:
         self._app = app
         self._directory = Path(directory)
-        self._directory.mkdir(parents=True, exist_ok=True)
+        create_directories(self._directory)
 
     async def __call__(self, scope: MutableMapping[str, Any], receive: Receive, send: Send) -> None:
         """Handle one request."""
