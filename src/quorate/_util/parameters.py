@@ -24,8 +24,10 @@ from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
 import click
+from click.core import ParameterSource
 
 from quorate._util.introspection import annotations_of, signature_of
+from quorate._util.variables import check_variable
 
 METAVARS = {int: "N", Path: "PATH"}
 
@@ -197,7 +199,11 @@ def _argument(
 
 
 def _option(name: str, option: Option, values: _ParameterValues) -> click.Option:
-    def convert(_context: click.Context, _parameter: click.Parameter, parsed: Any) -> Any:
+    def convert(context: click.Context, _parameter: click.Parameter, parsed: Any) -> Any:
+        is_location = values.item is Path or option.settings.get("metavar") == "URL"
+        if is_location and context.get_parameter_source(name) is ParameterSource.ENVIRONMENT:
+            variable = option.settings["envvar"]
+            check_variable(variable, os.environ[variable])
         value = values.convert(parsed)
         return option.callback(value) if option.callback else value
 

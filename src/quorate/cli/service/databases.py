@@ -10,6 +10,7 @@ from urllib.parse import unquote
 from click.exceptions import Exit
 
 from quorate._util.parameters import Option
+from quorate._util.variables import check_variable
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
 from quorate.sql.drivers import Dialect
@@ -40,6 +41,7 @@ def read_url(argument: str) -> str:
     variable = argument.removeprefix("env:")
     if not os.environ.get(variable):
         raise InvalidValue(f"environment variable {variable} is not set; set it to a database URL")
+    check_variable(variable, os.environ[variable])
     return os.environ[variable]
 
 

@@ -422,7 +422,7 @@ def _read[ConfigT: Members](
         check_toml_depth(text)
         fields = tomllib.loads(text)
         if environ:
-            environment.override(fields, cls, environ)
+            environment.override(fields, cls, environ, str(path.parent) if path else "")
         if cls is Members:  # also accept a replica's own file
             fields = {
                 name: setting

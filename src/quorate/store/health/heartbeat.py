@@ -14,9 +14,11 @@ from pathlib import Path
 
 import msgspec
 
+from quorate._platform.files import create_directories, open_descriptor
 from quorate._platform.process_info import start_time
 from quorate._util.decoding import decode_json
 from quorate._util.frozen_time import encode_frozen
+from quorate._util.variables import check_variable
 from quorate.errors import BadMessage
 from quorate.store.health.problems import Health, HealthProblem, HealthReason
 
@@ -66,6 +68,11 @@ class WorkerReport(msgspec.Struct, frozen=True):
     problems: tuple[HealthProblem, ...]
 
 
+def check_heartbeat_directory() -> None:
+    """Raise UsageError if the variable has more than the path of a directory."""
+    check_variable(DIRECTORY_VARIABLE, os.environ.get(DIRECTORY_VARIABLE, ""))
+
+
 class HeartbeatFile:
     """The file of one client in this process."""
 
@@ -77,10 +84,11 @@ class HeartbeatFile:
 
     def write(self, health: Health, *, has_stopped: bool = False) -> None:
         """Replace the file atomically. Raises OSError."""
-        self._path.parent.mkdir(parents=True, exist_ok=True)
+        create_directories(self._path.parent)
         heartbeat = Heartbeat(self._pid, self._started, time.monotonic(), health, has_stopped)
         temporary = self._path.with_suffix(".tmp")
-        temporary.write_bytes(msgspec.json.encode(heartbeat, enc_hook=encode_frozen))
+        with open(temporary, "wb", opener=open_descriptor) as file:
+            file.write(msgspec.json.encode(heartbeat, enc_hook=encode_frozen))
         temporary.replace(self._path)
         if self._is_first_write:
             self._is_first_write = False
