@@ -14,6 +14,7 @@ from quorate.store.config.addresses import is_path
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.replication import foreign_replicas
 from quorate.store.transports.native.admin import reports_in
+from quorate.store.transports.native.replica_names import WrongReplica
 from quorate.store.transports.replica_status import ReplicaStatus
 
 CLOCK_SKEW_MAX_S = 1.0
@@ -47,10 +48,20 @@ def denial_findings(statuses: Sequence[ReplicaStatus]) -> list[Finding]:
     ]
 
 
+def name_findings(statuses: Sequence[ReplicaStatus]) -> list[Finding]:
+    """Return a finding for each address that answers under another replica's name."""
+    errors = (status.error for status in statuses if isinstance(status.error, WrongReplica))
+    return [Finding(FindingCode.WRONG_REPLICA, error.problem, error.remedy) for error in errors]
+
+
 def diagnose(
     statuses: Sequence[ReplicaStatus], earlier: Sequence[ReplicaStatus] = ()
 ) -> Iterator[Finding]:
     """Yield all problems, the worst first. `earlier` is a survey that ended before this began."""
+    if misnamed := name_findings(statuses):  # the other checks would take them for stopped replicas
+        yield from misnamed
+        yield from diagnose_each_replica(reports_in(statuses))
+        return
     mismatches = [
         status.error for status in statuses if isinstance(status.error, IncompatibleVersion)
     ]
@@ -117,7 +128,7 @@ def diagnose_connection(
 ) -> Iterator[Finding]:
     """Report the voters that a connection string does not list."""
     leader = next((report for report in reports_in(statuses) if report.leads), None)
-    if leader is None or any(map(is_path, connection.endpoints)):
+    if leader is None or any(map(is_path, connection.endpoints)) or name_findings(statuses):
         return
     listed = listed_members(connection, leader.endpoints, statuses)
     missing = [
@@ -142,9 +153,8 @@ def _diagnose_replica(report: Report) -> Iterator[Finding]:
     """Yield the problems that one replica's report shows on its own."""
     for condition in REPLICA_CONDITIONS:
         for problem in condition.problems(report):
-            yield Finding(
-                FindingCode(condition.name), problem, condition.advice, condition.is_warning
-            )
+            advice = condition.other_advice(report) or condition.advice
+            yield Finding(FindingCode(condition.name), problem, advice, condition.is_warning)
 
 
 def diagnose_each_replica(reports: Sequence[Report]) -> Iterator[Finding]:

@@ -16,6 +16,7 @@ from quorate.admin.doctor.cluster import (
     denial_findings,
     diagnose_each_replica,
     diagnose_versions,
+    name_findings,
     not_bootstrapped,
 )
 from quorate.admin.doctor.findings import Finding, FindingCode
@@ -24,6 +25,7 @@ from quorate.store.api.status_report import ReplicaRole, Report
 from quorate.store.config.files import Members
 from quorate.store.replication import foreign_replicas
 from quorate.store.transports.native.admin import reports_in
+from quorate.store.transports.native.replica_names import WrongReplica
 from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.store.transports.untrusted_status import reached_by_a_correct_one
 
@@ -53,6 +55,9 @@ def diagnose_byzantine(
     if not reports and sum(isinstance(it.error, Unauthenticated) for it in statuses) > faults_max:
         yield from denial_findings(statuses)
         return
+    # The other checks go on without these, or a faulty replica could hide all of their findings.
+    yield from name_findings(statuses)
+    statuses = [status for status in statuses if not isinstance(status.error, WrongReplica)]
     yield from _stores(reports, faults_max)
     # The other checks would call these replicas faulty or slow, and suggest the wrong remedy.
     excluded = {node for report in reports for node in report.foreign}

@@ -17,6 +17,7 @@ from quorate.store.replication import foreign_replicas
 from quorate.store.state.log_entry import new_origin
 from quorate.store.transports.native.admin import STATUS_TIMEOUT_S, reports_in, send_request
 from quorate.store.transports.native.cluster_pin import ClusterPin
+from quorate.store.transports.native.replica_names import WrongReplica
 from quorate.store.transports.replica_status import ReplicaStatus
 from quorate.store.transports.target import StoreTarget
 
@@ -71,11 +72,14 @@ class StoreCreation:
         Raises:
             Unavailable: If another attempt is needed. The message says what is awaited. The
                 error is not retryable if all replicas respond, and do not serve their store.
-            UsageError: If the replicas' settings differ, or are those of a restore, or if they
-                have a store with other members.
+            UsageError: If the replicas' settings differ, or are those of a restore, if they
+                have a store with other members, or if an address answers under another's name.
             RequestFailed: If a replica rejects the credentials.
         """
         statuses = await self._target.replicas()
+        for status in statuses:
+            if isinstance(status.error, WrongReplica):
+                raise status.error
         reports = reports_in(statuses)
         if any(it.faults_max for it in statuses) or any(it.checkpoints for it in reports):
             return await self._attempt_pbft(statuses)

@@ -36,10 +36,11 @@ def doctor_command(
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 
-    The command detects unreachable replicas, a missing leader and its cause, broken links between
-    replicas, diverged data, mismatched versions, full disks, a full store, clock skew, certificates
-    and CAs that expire soon, a low limit on open files, and an outdated connection string. Each
-    replica also verifies its files and repairs corrupt ones.
+    The command first checks that each address answers under its own name. It then detects
+    unreachable replicas, a missing leader and its cause, broken links between replicas, diverged
+    data, mismatched versions, full disks, a full store, clock skew, certificates and CAs that
+    expire soon, a low limit on connections, and an outdated connection string. Each replica also
+    verifies its files and repairs corrupt ones.
 
     In a Byzantine cluster, the command reports each replica whose responses or checkpoints differ
     from those of the other replicas.

@@ -173,6 +173,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         baselines_s: The round trip that each of those links had at its best.
         expiring_tokens: The valid tokens that expire next, earliest first. Only administrators see
             their ids and users, and others see "".
+        started: When the replica started, as a Unix timestamp. It tells two of one name apart.
+        connections_setting: The setting `limits.connections`; 0 if the replica does not report it.
     """
 
     node: str
@@ -225,6 +227,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     round_trips_s: dict[str, float] = {}
     baselines_s: dict[str, float] = {}
     expiring_tokens: list[users.Token] = []
+    started: float = 0.0
+    connections_setting: int = 0
 
     @property
     def leads(self) -> bool:

@@ -15,9 +15,9 @@ A request passes through these modules:
 - `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
   For a folder, `folder_launcher` first starts the process that serves it.
 
-`admin` sends the requests that need no session, such as status queries. `folder`, `paxos` and
-`embedded` are the targets, and `target` has what they share. For an embedded cluster,
-`local_replicas` keeps this machine's replica running.
+`admin` sends the requests that need no session, such as status queries, whose answers
+`replica_names` checks. `folder`, `paxos` and `embedded` are the targets, and `target` has what they
+share. For an embedded cluster, `local_replicas` keeps this machine's replica running.
 
 Invariants:
 

@@ -23,9 +23,11 @@ from quorate.store.transports.native.cluster_pin import ClusterPin, WrongCluster
 from quorate.store.transports.native.connection import (
     CONNECT_ERRORS,
     Link,
+    OtherReplica,
     connect,
     version_mismatch,
 )
+from quorate.store.transports.native.replica_names import WrongReplica, with_checked_names
 from quorate.store.transports.replica_status import ReplicaStatus
 
 STATUS_TIMEOUT_S = 2.0
@@ -61,7 +63,8 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
     """Query the replicas that `connection` names, and all others that those report.
 
     This trusts each replica; see `survey_members` for PBFT. If `connection` names a cluster, a
-    replica of another cluster gets the error WrongCluster.
+    replica of another cluster gets the error WrongCluster. One that answers at another's address,
+    or under a name that is taken, gets WrongReplica.
     """
     cluster, credentials = connection.cluster, connection.credentials
     found: dict[Address, ReplicaStatus] = {}
@@ -72,7 +75,7 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
             *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
         )
         found |= {client_address(status.endpoint): status for status in statuses}
-        reports = reports_in(found.values())
+        reports = reports_in(with_checked_names([*found.values()]))
         # Do not query a replica again under another address: a container's address differs
         # inside and outside of its network.
         responded = {(report.cluster, report.node) for report in reports}
@@ -90,7 +93,7 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
         if leader is not None:
             former = found.get(client_address(leader.endpoint), leader)
             found[client_address(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
-    return list(found.values())
+    return with_checked_names([*found.values()])
 
 
 async def survey_members(
@@ -102,6 +105,10 @@ async def survey_members(
     requests = (_probe_member(node, members, credentials, timeout_s) for node in members.clients())
     statuses = await asyncio.gather(*requests)
     reports = reports_in(statuses)
+    responding = {status.report.node: status.endpoint for status in statuses if status.report}
+    for status in statuses:
+        if isinstance(status.error, WrongReplica):
+            status.error.twin = responding.get(status.error.node, "")
     return [
         replace(
             status,
@@ -121,12 +128,15 @@ async def _probe_member(
         probed = await _probe(endpoint, "", credentials, timeout_s)
     except ServiceError as error:  # a faulty replica may respond with any error code
         probed = ReplicaStatus(endpoint, error=error)
+    name = probed.report.node if probed.report else node
+    name = probed.error.node if isinstance(probed.error, OtherReplica) else name
+    if name != node:
+        name = untrusted_status.printable(name)
+        return ReplicaStatus(endpoint, error=WrongReplica(endpoint, name, node))
     if probed.report is None:
         if probed.error is not None:
             probed.error.args = (untrusted_status.printable(str(probed.error)),)
         return probed
-    if probed.report.node != node:
-        return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} did not identify as {node}"))
     report = untrusted_status.sanitized(probed.report, members)
     ahead_s = probed.ahead_s if report.clock == probed.report.clock else report.clock - time.time()
     return replace(probed, report=report, ahead_s=ahead_s)
