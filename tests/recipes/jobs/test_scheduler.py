@@ -2,11 +2,13 @@
 
 import asyncio
 import math
+from datetime import UTC, datetime
 from functools import partial
 from unittest import mock
 
 import pytest
 
+import quorate
 from quorate import HealthReason, JobRun, PermissionDenied, SingletonRun
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
@@ -206,3 +208,14 @@ async def test_a_cancellation_begins_the_grace_period_or_ends_one_that_has_begun
     running.cancel()
     await asyncio.wait({running, *stopping})
     assert (running.cancelled(), bool(finished)) == (True, not is_stopping)
+
+
+@pytest.mark.parametrize("kind", [quorate.Client, quorate.AsyncClient])
+def test_a_start_with_microseconds_is_rejected_and_a_fixed_one_is_not(kind, tmp_path):
+    """The rejected job has not taken its name, so the corrected one can have it."""
+    client, now = kind(tmp_path), datetime(2027, 1, 4, 9, 0, 7, 123_456, UTC)
+    with pytest.raises(quorate.InvalidValue, match="run_at_start"):
+        client.every(60, name="report", start_at=now)(lambda: None)
+    assert callable(
+        client.every(60, name="report", start_at=now.replace(microsecond=0))(lambda: None)
+    )

@@ -1,9 +1,9 @@
 """The port for etcd's API on replicas: its settings, its TLS, and its absence."""
 
 import asyncio
+import re
 import socket
 import ssl
-import re
 import subprocess
 import sys
 from pathlib import Path

@@ -165,7 +165,7 @@ async def test_a_start_that_each_restart_postpones_is_reported_until_the_job_run
     world: World, ahead_s: float, moves_s: float, is_postponed: bool
 ) -> None:
     workers = Workers(world)
-    start = time.time() + ahead_s
+    start = round(time.time() + ahead_s)
     reasons, warnings = [], []
     for number in range(3):
         host = f"w{number}"

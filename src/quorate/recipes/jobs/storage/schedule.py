@@ -167,6 +167,20 @@ def timestamp_of(time: datetime, name: str) -> float:
     return time.timestamp()
 
 
+def start_of(start_at: datetime) -> float:
+    """Convert the `start_at` of a job. Raises InvalidType or InvalidValue."""
+    start = timestamp_of(start_at, "start_at")
+    # With `now()`, each restart is a new schedule, so a weekly job that is deployed daily never
+    # runs. Microseconds are the only sign of that which is there before the first restart.
+    if start_at.microsecond:
+        raise InvalidValue(
+            f"start_at must be in whole seconds, got {start_at}. If that comes from now(), each "
+            "restart would postpone the job: pass run_at_start=True to run it when a worker "
+            "starts, or write a fixed time. Truncate a stored time with replace(microsecond=0)"
+        )
+    return start
+
+
 def times_between(schedule: Schedule, after: float, until: float) -> Iterator[float]:
     """The times after `after` and up to `until`, in order."""
     return takewhile(lambda time: time <= until, schedule.times_after(after))
