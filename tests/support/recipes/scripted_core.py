@@ -10,7 +10,7 @@ from unittest import mock
 
 from quorate import WriteResult
 from quorate.store.api.items import Change, Item, KeyEvent
-from quorate.store.api.messages import KeepAlive
+from quorate.store.api.messages import Command, KeepAlive
 from quorate.store.health.registry import HealthRegistry
 
 LEASE = 7
@@ -55,8 +55,7 @@ class ScriptedCore:
             renewal_validity_s=math.inf,
             has_queue_watches=False,
             has_slow_renewals=False,
-            complete_ids=frozenset(),
-            restart_ids=frozenset(),
+            predates_id=lambda item, store_id: False,
         )
         self.health = HealthRegistry()
         self.grant_s = 0.0
@@ -75,9 +74,11 @@ class ScriptedCore:
         """Let the open watch return a change, or raise an error."""
         self._changes.put_nowait(change)
 
-    def write(self, renewal: KeepAlive, timeout_s: float) -> asyncio.Future[WriteResult]:
+    def write(self, command: Command, timeout_s: float = 0) -> asyncio.Future[WriteResult]:
         async def renew() -> WriteResult:
-            return WriteResult(await self.keep_alive(renewal.lease))
+            return WriteResult(
+                type(command) is not KeepAlive or await self.keep_alive(command.lease)
+            )
 
         return asyncio.create_task(renew())
 

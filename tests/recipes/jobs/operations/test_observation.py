@@ -1,6 +1,7 @@
 """Which status follows from the state of a job and the keys of its locks."""
 
 import asyncio
+from functools import partial
 from typing import Any
 from unittest import mock
 
@@ -25,7 +26,7 @@ from quorate.recipes.keys.names import key_prefix
 from quorate.recipes.locks.shared_keys import SHARED
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.api.key_layout import LOCKS_PREFIX
-from quorate.store.transports.target import Failover
+from quorate.store.transports.target import Failover, StoreTarget
 
 NOW = 1000
 TOKEN = 5
@@ -60,7 +61,10 @@ def status_of(
     **fields: Any,
 ) -> JobStatus:
     state = JobState("job", definition, 1, cursor, 0, **fields)
-    target = mock.Mock(complete_ids=(), restart_ids=(), failover=lambda: failover)
+    predates_id = partial(StoreTarget.predates_id, mock.Mock())
+    target = mock.Mock(
+        complete_ids=(), restart_ids=(), predates_id=predates_id, failover=lambda: failover
+    )
     locks = JobLocks(first, STORE_ID, shards) if sees_locks else None
     read_other_layout = other_layout or mock.AsyncMock(return_value=None)
     with mock.patch.multiple(
