@@ -1,6 +1,7 @@
 """What an operator is told about a job that fails, or does not run."""
 
 import asyncio
+import re
 from datetime import UTC, datetime
 from typing import Any
 
@@ -142,3 +143,18 @@ def test_a_trigger_is_offered_only_if_it_could_start_something(
     state: str, fields: dict[str, Any], can_trigger: bool
 ) -> None:
     assert summary_of(state, **fields).can_trigger == can_trigger
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_long_error_keeps_both_ends_and_shows_where_it_was_cut(world: World) -> None:
+    async def work(run: JobRun) -> None:
+        raise ValueError(f"first\n{'x' * 1000}\nlast")
+
+    office = Office(world, work)
+    office.hire("w1", attempts=1)
+    await eventually(lambda: office.started)
+    await asyncio.sleep(1)
+    error = (await office.status()).error
+    assert re.fullmatch(r"ValueError: first\nx+\.\.\.x+\nlast", error)
+    assert len(error) <= 500

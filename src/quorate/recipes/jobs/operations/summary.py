@@ -6,7 +6,7 @@ from typing import Literal
 import msgspec
 
 from quorate.recipes.jobs.operations.diagnosis import State, as_ranges
-from quorate.recipes.jobs.status import JobKind, JobStatus, ShardStatus
+from quorate.recipes.jobs.status import JobKind, JobStatus, RunOutcome, ShardStatus
 
 type Tone = Literal["plain", "accent", "warn", "bad"]
 
@@ -53,6 +53,7 @@ class Summary(msgspec.Struct, frozen=True):
         is_failing: Whether the latest attempt has failed, and the job has not recovered since.
         can_trigger: Whether a trigger would have an effect.
         shard_groups: The shards of a sharded job, by owner.
+        last_outcome: How the latest run has ended; empty if there is none.
     """
 
     labels: list[Label]
@@ -61,6 +62,7 @@ class Summary(msgspec.Struct, frozen=True):
     is_failing: bool
     can_trigger: bool
     shard_groups: list[ShardGroup]
+    last_outcome: str
 
 
 def summarize(job: JobStatus) -> Summary:
@@ -89,7 +91,18 @@ def summarize(job: JobStatus) -> Summary:
     remarks = [job.cause] if job.cause else []
     if is_failing and not is_failure and job.error:
         remarks.append(f"the latest error: {job.error}")
-    return Summary(labels, progress, remarks, is_failing, _can_trigger(job), _groups_of(shards))
+    groups, outcome = _groups_of(shards), _last_outcome(job)
+    return Summary(labels, progress, remarks, is_failing, _can_trigger(job), groups, outcome)
+
+
+def _last_outcome(job: JobStatus) -> str:
+    if job.last_run is None:
+        return ""
+    if job.last_run.outcome is not RunOutcome.FAILED:
+        return job.last_run.outcome
+    is_back = not job.failures if job.shards else job.kind is JobKind.SINGLETON
+    word = "restarted" if is_back and job.running_since is not None else "failed"
+    return f"{word} {job.failures}×" if job.failures > 1 else word
 
 
 def _label(state: str, failures: int = 0) -> Label:

@@ -18,6 +18,7 @@ from typing import Annotated
 import msgspec
 
 from quorate._util.backoff import Backoff
+from quorate._util.escaping import shortened
 from quorate.errors import InvalidValue
 from quorate.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.recipes.jobs.storage.schedule import (
@@ -607,7 +608,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
 def storable(reason: str) -> str:
     """Shorten the text of an error, and replace what UTF-8 cannot encode."""
-    return reason[:REASON_MAX].encode(errors="replace").decode()
+    return shortened(reason, REASON_MAX).encode(errors="replace").decode()
 
 
 def as_datetime(time: float) -> datetime:
