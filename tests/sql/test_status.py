@@ -11,11 +11,13 @@ from quorate import AsyncClient
 from quorate.client.async_client import core_of
 from quorate.sql.status import (
     RECHECK_S,
+    RENEW_S,
     InDoubtStatus,
     OutboxStatus,
     StatusPublisher,
     decode_statuses,
     read_statuses,
+    read_timed_statuses,
     status_key,
 )
 from support.server.monitored import monitored_replica
@@ -40,6 +42,19 @@ def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() ->
             assert await read_statuses(store) == [calm]
 
     simulate(scenario, seeds=1)
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_the_time_of_a_record_advances_only_while_its_writer_counts(world: World) -> None:
+    """A relay whose database hangs goes on publishing its last count, which must grow old."""
+    async with AsyncClient(start_service(world, ["n1"])) as client:
+        store, status, began = core_of(client), OutboxStatus("orders"), time.time()
+        publisher = StatusPublisher(store)
+        for counted_at in began, began, began + 2 * RENEW_S:
+            await publisher.publish(status, counted_at)
+            assert await read_timed_statuses(store) == [(status, counted_at)]
+            await asyncio.sleep(RENEW_S)
 
 
 @pytest.mark.parametrize(

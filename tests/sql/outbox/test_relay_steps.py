@@ -118,7 +118,7 @@ class Site:
 @pytest.fixture
 def site() -> Iterator[Site]:
     site = Site()
-    publish = mock.AsyncMock(side_effect=site.published.append)
+    publish = mock.AsyncMock(side_effect=lambda status, _: site.published.append(status))
     with contextlib.closing(site.database), mock.patch.object(StatusPublisher, "publish", publish):
         yield site
 

@@ -37,6 +37,7 @@ def client() -> Iterator[Client]:
 def test_each_background_task_is_started_once_and_does_its_work(parts: Any, client: Client) -> None:
     parts.database.delete_old_keys.side_effect = [True, True, False]
     parts.Recovery.statuses = {"orders": "status"}
+    parts.Recovery.swept_at = {"orders": 1.0}
     parts.StatusPublisher.publish = mock.AsyncMock()
     coordinator = Coordinator(client, {})
     coordinator.install()
@@ -48,7 +49,7 @@ def test_each_background_task_is_started_once_and_does_its_work(parts: Any, clie
     parts.database.inspect.assert_called_once()
     assert parts.database.delete_old_keys.call_count == 3
     parts.GarbageCollector.collect.assert_called_once()
-    parts.StatusPublisher.publish.assert_awaited_once_with("status")
+    parts.StatusPublisher.publish.assert_awaited_once_with("status", 1.0)
 
 
 def test_the_background_tasks_know_of_an_installation(parts: Any, client: Client) -> None:

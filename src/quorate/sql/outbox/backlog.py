@@ -25,10 +25,12 @@ class BacklogCounter:
 
     Attributes:
         status: The latest count, or None before the first.
+        counted_at: The Unix time of that count.
     """
 
     def __init__(self) -> None:
         self.status: OutboxStatus | None = None
+        self.counted_at = 0.0
         self._counted_s = -math.inf
         self._delivered = 0  # since the latest count
 
@@ -55,6 +57,7 @@ class BacklogCounter:
             if time.monotonic() < self._counted_s + interval_s:
                 return self.status
         self.status = await table.status()
+        self.counted_at = time.time()
         self._counted_s = time.monotonic()
         self._delivered = 0
         return self.status

@@ -112,6 +112,7 @@ class Recovery:
     Attributes:
         delay_s: Seconds for which a prepared branch is left to its own coordinator.
         statuses: For each resource, the overdue branches that the last sweep found.
+        swept_at: For each resource, the Unix time of that sweep.
     """
 
     def __init__(
@@ -124,6 +125,7 @@ class Recovery:
     ) -> None:
         self.delay_s = delay_s
         self.statuses: dict[str, InDoubtStatus] = {}
+        self.swept_at: dict[str, float] = {}
         self._decisions = decisions
         self._databases = databases
         self._participants = participants
@@ -340,6 +342,7 @@ class Recovery:
     ) -> None:
         overdue.sort(key=lambda branch: -branch[1])
         ids = tuple(str(id) for id, _ in overdue[:IDS_MAX])
+        self.swept_at[resource.name] = time.time()
         before = self.statuses.get(resource.name)
         if before is None or (before.count, before.ids) != (len(overdue), ids):
             oldest = time.time() - overdue[0][1] if overdue else None
