@@ -38,7 +38,7 @@ TTL_S = 5
 JOBS = "indexer", "mailer", "report"
 MARKS = "indexer-0", "indexer-1", "mailer", "report"
 WORKER = f"""
-import logging, pathlib, sys
+import logging, pathlib, sys, time
 import quorate.recipes.jobs.status
 
 quorate.recipes.jobs.status.STABLE_S = {STABLE_S}  # before the modules that use it are loaded
@@ -48,6 +48,10 @@ client = quorate.Client(sys.argv[1], timeout=3)
 def work(mark):
     if pathlib.Path("broken").exists():
         raise OSError("the volume is gone")
+    if pathlib.Path("no connection").exists():
+        time.sleep(0 if mark == "report" else {STABLE_S + 1})
+        print("timed out:", mark, file=sys.stderr)
+        raise OSError("couldn't get a connection after 30.00 sec")
     client.put("progress", mark)
     pathlib.Path(mark).touch()
 
@@ -251,6 +255,28 @@ def broken(site: Site) -> Iterator[None]:
     end_backoff(site)
 
 
+def fails_slowly(site: Site) -> Iterator[None]:
+    """The singleton and the shards fail only after they have run for longer than `STABLE_S`."""
+
+    def failures() -> int:
+        return min(site.worker.output.count(f"timed out: {mark}") for mark in MARKS)
+
+    (site.directory / "no connection").touch()
+    wait_until(lambda: failures() >= 2)
+    earlier = len(site.worker.output)
+    yield
+    enough = failures() + 1
+    while failures() < enough:
+        assert site.states() == {"failed"}
+        assert "0 of 2 running" in " ".join(
+            site.quorate("jobs", "--endpoints", site.where)[1].split()
+        )
+    assert "recovered" not in site.worker.output[earlier:]
+    assert "pool" in site.log()["indexer"]
+    (site.directory / "no connection").unlink()
+    end_backoff(site)
+
+
 def foreign_holder(site: Site) -> Iterator[None]:
     """The test takes the locks while the worker is being replaced."""
     site.worker.stop()
@@ -316,6 +342,7 @@ ON_BOTH = {
     "frozen": Situation(frozen, "no worker", NO_WORKER, health="stalled"),
     "stopped": Situation(stopped, "no worker", NO_WORKER, health="no worker"),
     "broken": Situation(broken, "failed", "failed with OSError: the volume is gone"),
+    "fails slowly": Situation(fails_slowly, "failed", "failed with OSError: couldn't get a conn"),
     "foreign holder": Situation(foreign_holder, "locked out", HOLDER),
     "paused": Situation(paused, "paused", "paused by an operator", 0),
     "full": Situation(full, "failed", "failed with StoreFull", is_store_wide=True),

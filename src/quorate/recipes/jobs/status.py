@@ -16,7 +16,7 @@ SLOW_FAILURE_S = 60.0, 900.0
 
 
 def probation_after(failed_s: float, *, is_repeated: bool) -> float:
-    """Return how much longer than `STABLE_S` a call must run to recover from a failed one.
+    """Return how long a call must run to recover from a failed one, besides `STABLE_S`.
 
     Args:
         failed_s: How long the failed call has lasted.

@@ -325,7 +325,7 @@ async def test_the_stored_state_decides_on_a_start_and_not_the_view(
 async def test_a_former_holder_does_not_start_beside_its_successor(world: World) -> None:
     job = Scripted(runs=[DueRun(0, started=0, attempt=Attempt(TOKEN + 1, "successor", 0))])
     await job.run_for(1)
-    assert (job.runs, type(job.task.exception())) == ([], LockLost)
+    assert (job.runs, isinstance(job.task.exception(), LockLost)) == ([], True)
 
 
 @pytest.mark.parametrize(
@@ -418,7 +418,7 @@ async def test_a_return_or_an_error_is_recorded_after_the_lock_is_lost(
         assert job.outcomes == [(RunOutcome.DONE, "")]
     else:
         outcomes = [(RunOutcome.FAILED, "OSError")] if end == "raises" else []
-        assert (job.outcomes, type(job.task.exception())) == (outcomes, LockLost)
+        assert (job.outcomes, isinstance(job.task.exception(), LockLost)) == (outcomes, True)
 
 
 @simulate(seeds=1)
@@ -428,7 +428,7 @@ async def test_a_function_that_returns_because_its_lock_is_lost_is_not_done(worl
     job.lock.held = False
     assert job.runs[0].should_stop
     await asyncio.sleep(DURATION_S)
-    assert (job.outcomes, type(job.task.exception())) == ([], LockLost)
+    assert (job.outcomes, isinstance(job.task.exception(), LockLost)) == ([], True)
 
 
 @pytest.mark.parametrize("polls", [False, True])

@@ -7,6 +7,7 @@ that has passed. A job that waits for a minute may be behind a holder, or in a g
 
 import enum
 import math
+import re
 from collections import defaultdict
 from itertools import groupby
 from typing import NamedTuple
@@ -18,6 +19,8 @@ from quorate.recipes.locks.queue_entries import Holder
 
 SECOND_LOOK_S = 3.0
 """How long a state in `MAY_PASS` must last to be a problem. A takeover takes up to 2 s."""
+_POOL_TIMEOUT = re.compile(r"couldn't get a connection after|QueuePool limit of size")
+"""The messages of psycopg's pool, which Django passes on in its own class, and of SQLAlchemy's."""
 
 
 class State(enum.StrEnum):
@@ -70,6 +73,7 @@ class Work(NamedTuple):
         obstacle: What the worker has reported about a fence at which the function waits.
         error: The latest failure, unless the work has recovered since.
         is_retrying: Whether that was the failure of an attempt, and the run has more.
+        probation_s: How long a singleton or a shard must run to recover from that failure.
     """
 
     shard: int | None = None
@@ -82,12 +86,13 @@ class Work(NamedTuple):
     obstacle: str = ""
     error: str = ""
     is_retrying: bool = False
+    probation_s: float = 0.0
 
     @property
     def has_succeeded(self) -> bool:
-        """Whether a singleton or a shard has returned, or has been running for `STABLE_S`."""
+        """Whether a singleton or a shard has returned, or has been running for long enough."""
         # The start is from another host's clock. If that is an hour ahead, so is the start.
-        is_stable = self.running_s is not None and abs(self.running_s) >= STABLE_S
+        is_stable = abs(self.running_s or 0.0) >= max(STABLE_S, self.probation_s)
         return self.has_returned or (is_stable and not self.obstacle)
 
 
@@ -211,6 +216,12 @@ def failure(error: str, job: str, *, has_schedule: bool, is_retrying: bool = Fal
     """Return the diagnosis of work that has failed. `job` is its `job_argument`."""
     is_lost = error.endswith(WORKER_LOST)
     remedy = f"see the traceback in the worker's log, and the runs in `quorate jobs show {job}`"
+    if _POOL_TIMEOUT.search(error):
+        remedy = (
+            "each running job and each shard keeps a database connection until its function ends, "
+            "so make the pool larger than their number in one process, plus what requests need; "
+            f"{remedy}"
+        )
     if has_schedule:
         remedy += (
             ". If a run has no attempts left, correct the cause, and finish that run with "

@@ -2,7 +2,7 @@
 
 A problem leaves the worker's health as soon as its cause is gone. The log says that the job has
 recovered only after a success, which is a run that is done, or a singleton or all shards having
-returned or run for `STABLE_S`. A shard that loses its lock stops failing, but has not recovered.
+returned or run for long enough. A shard that loses its lock stops failing, but has not recovered.
 """
 
 import math
@@ -314,7 +314,8 @@ class JobHealth:
             return False
         if self._definition.shards:
             return not self._failing_shards
-        return state.is_held and (not state.runs or clock.now() >= self._unchanged_since + STABLE_S)
+        stable_at = self._unchanged_since + max(STABLE_S, state.probation_s)
+        return state.is_held and (not state.runs or clock.now() >= stable_at)
 
     def _may_end_failure(self) -> bool:
         # A broken worker that looked healthy once it had no work left would let a rolling

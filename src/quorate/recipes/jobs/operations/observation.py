@@ -95,6 +95,7 @@ class _Observer:
             obstacle=obstacle_in(first.value) if first and attempt else "",
             error=retry_error or (last_error if state.failures else ""),
             is_retrying=bool(retry_error),
+            probation_s=state.probation_s,
         )
         if state.definition.kind is JobKind.SINGLETON:
             work = self._as_singleton(work, has_next_time=next_time is not None)
@@ -178,7 +179,9 @@ class _Observer:
         if not note.worker:
             return Work(number, lock, is_due=True), None, 0
         # Each failure gives the lock a new key, so an old note means that the function still runs.
-        failures = note.failures if self._now - note.starts_at < STABLE_S else 0
+        failures = (
+            note.failures if self._now - note.starts_at < max(STABLE_S, note.probation_s) else 0
+        )
         since = max(holder.since, note.starts_at)
         is_running = not (note.has_returned or (failures and self._now < note.starts_at))
         work = Work(
@@ -188,6 +191,7 @@ class _Observer:
             has_returned=note.has_returned,
             obstacle=obstacle_in(item.value),
             error=note.error if failures else "",
+            probation_s=note.probation_s,
         )
         return work, _as_time(since) if is_running else None, failures
 

@@ -85,7 +85,7 @@ def summarize(job: JobStatus) -> Summary:
         progress = f"attempt {job.attempt} of {job.attempts}{'' if is_running else ' failed'}"
     shards = () if job.state == State.WORKERS_UNKNOWN else job.shards
     if shards:
-        running = sum(shard.running_since is not None for shard in shards)
+        running = sum(shard.running_since is not None and not shard.failures for shard in shards)
         progress = f"{running} of {len(shards)} running"
     is_failing = has_failed or job.retrying
     remarks = [job.cause] if job.cause else []

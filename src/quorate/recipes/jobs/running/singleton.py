@@ -14,7 +14,7 @@ from quorate.recipes.jobs.fleet.fallback import FALLBACK_FAILURES
 from quorate.recipes.jobs.running.failure import Failure
 from quorate.recipes.jobs.running.lock_hold import LockHold
 from quorate.recipes.jobs.running.worker import Worker
-from quorate.recipes.jobs.status import RunOutcome
+from quorate.recipes.jobs.status import RunOutcome, probation_after
 from quorate.recipes.jobs.storage.state import BACKOFF_MAX_S, WORKER_LOST, DueRun, JobState
 
 log = logging.getLogger("quorate")
@@ -171,10 +171,12 @@ class Singleton:
         def finish(state: JobState) -> int:
             if (run := state.run_of(hold.token)) is None:  # another worker has taken it over
                 return 0
+            is_repeated = bool(state.last_error)
             state.finish(run, outcome, reason, now)
             state.is_restart_due = False  # a trigger has no effect on a function that is running
             if outcome is RunOutcome.FAILED and not is_interrupted:
                 state.retry_at = now + max(state.definition.retry_delay_s(state.failures), wait_s)
+                state.probation_s = probation_after(now - run.scheduled, is_repeated=is_repeated)
                 self._worker.placement.pass_on(state)
             elif not is_interrupted:
                 self._worker.placement.take(state)
@@ -202,7 +204,9 @@ class Singleton:
         """Reset the count of consecutive failures once the function has run for a while."""
 
         def forget_failures(state: JobState, _: DueRun) -> None:
-            state.failures = 0
+            state.failures, state.probation_s = 0, 0.0
 
         await asyncio.sleep(BACKOFF_MAX_S)
+        if (state := self._versions.stored_state) and state.probation_s > BACKOFF_MAX_S:
+            await asyncio.sleep(state.probation_s - BACKOFF_MAX_S)
         await self._worker.try_update_run(hold, forget_failures)

@@ -231,7 +231,7 @@ class Shard:
         self.has_worked = False
         self._setbacks.failures += 1
         worker.reporter.record(hold, run, RunOutcome.FAILED, failure.text)
-        failures = 1 if lasted_s > BACKOFF_MAX_S + note.probation_s else note.failures + 1
+        failures = 1 if lasted_s > max(BACKOFF_MAX_S, note.probation_s) else note.failures + 1
         probation_s = probation_after(lasted_s, is_repeated=bool(note.failures))
         note = replace(note, probation_s=probation_s)
         self._wait_s = failure.wait_s
@@ -269,11 +269,12 @@ class Shard:
 
     async def _recover(self, hold: LockHold, note: ShardNote) -> None:
         """Withdraw the failures once the function has run for a while."""
-        await asyncio.sleep(STABLE_S + note.probation_s)
+        stable_s = max(STABLE_S, note.probation_s)
+        await asyncio.sleep(stable_s)
         if not self._stopping.is_set():
             self._note_success()
         if note.moves:
-            await asyncio.sleep(BACKOFF_MAX_S - STABLE_S)
+            await asyncio.sleep(BACKOFF_MAX_S - stable_s)
             await annotate(hold.signal, note=_without_failures(note))
 
     def _note_success(self) -> None:

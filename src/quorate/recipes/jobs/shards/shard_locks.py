@@ -36,7 +36,7 @@ class ShardNote(msgspec.Struct, frozen=True, omit_defaults=True):
         moves: How often the shard has been passed on since then.
         is_leaving: Whether this worker waits for another to take the shard over.
         away_s: How long the shard runs in another worker before its home gets it back.
-        probation_s: What the latest failure adds to the time until a recovery.
+        probation_s: How long the function must run to recover; see `probation_after`.
     """
 
     worker: str = ""

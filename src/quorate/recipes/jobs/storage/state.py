@@ -235,6 +235,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         admitted: The highest token with which a worker of a sharded job has shared the job's lock.
         avoided: The id of a worker in which the job has failed; see `Placement.share`.
         failed_attempts: How many attempts in a row have failed under the active definition.
+        probation_s: How long a singleton must run to recover; see `probation_after`.
     """
 
     name: str
@@ -263,6 +264,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     admitted: int = 0
     avoided: str = ""
     failed_attempts: int = 0
+    probation_s: float = 0.0
 
     @property
     def schedule(self) -> Schedule:
@@ -368,8 +370,9 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def admit(self, token: int, oldest: int) -> None:
         """Record a shared hold of the job's lock, whose oldest holder has the token `oldest`."""
         # Unless an admitted worker has held the lock all along, a script may have held it alone,
-        # and passed a fence. That fence would reject the stored layout forever.
-        if oldest > self.admitted:
+        # and passed a fence. That fence would reject the stored layout forever. But the script's
+        # token is below `oldest`, so a layout with a higher token is safe, and its shards run on.
+        if self.layout and oldest > max(self.admitted, self.layout.token):
             self.layout = None
         self.admitted = max(self.admitted, token)
 
@@ -570,6 +573,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.last_ended = now
         self.last_error = storable(reason) if outcome is RunOutcome.FAILED else ""
         self.is_held = False
+        self.probation_s = 0.0
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:
             self._advance_last_success(run.scheduled, now)
