@@ -135,19 +135,19 @@ GUARDS = {
         (JobState, "trigger", nothing), "trigger"
     ),
     "a run that is done is not retried": by_seed(
-        (control, "run_to_retry", takes_done_for_failed), "finished"
+        (control, "run_to_retry", takes_done_for_failed), "finished", seed=3
     ),
     "a retry does not set the last success back": by_seed(
-        (JobState, "_advance_last_success", replaced_by(takes_any_time)), "last success"
+        (JobState, "_advance_last_success", replaced_by(takes_any_time)), "last success", seed=3
     ),
     "a request repeats a run only once": by_seed(
-        (control, "was_repeated", returns(False)), "repetition"
+        (control, "was_repeated", returns(False)), "repetition", seed=17
     ),
     "no attempt follows one that has given up": by_seed(
-        (JobState, "fail", without("is_final")), "attempts"
+        (JobState, "fail", without("is_final")), "attempts", seed=13
     ),
     "an attempt waits for as long as the one before it has asked": by_seed(
-        (JobState, "fail", without("wait_s")), "wait"
+        (JobState, "fail", without("wait_s")), "wait", seed=73
     ),
 }  # fmt: skip
 

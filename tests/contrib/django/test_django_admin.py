@@ -1,6 +1,8 @@
 """The pages of jobs in Django's admin: their permissions, and their use in a browser."""
 
+import contextlib
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -10,10 +12,11 @@ import quorate
 from support.contrib.django_project import manage, write_project
 from support.servers.ports import free_port
 from support.servers.process import Process
+from support.servers.server import HOST, Database
 from support.waiting import HANG_S, wait_until
 
 if TYPE_CHECKING:
-    from playwright.sync_api import Browser
+    from playwright.sync_api import Browser, Page
 
 PICTURE = Path(__file__).parents[3] / "docs" / "assets" / "django-admin.png"
 SETTINGS = """
@@ -65,7 +68,10 @@ from quorate.contrib.django import client
 LIST = "/admin/quorate/job/"
 NAME = "eu/<b>_2F?"
 PAUSE = {"action": "pause", "job": quote(NAME)}
-client.cron("0 3 * * *", name=NAME)(lambda: None)
+
+@client.cron("0 0 29 2 *", name=NAME)
+def job():
+    raise quorate.GiveUp
 
 class Pages(TestCase):
     def setUp(self):
@@ -96,8 +102,32 @@ class Pages(TestCase):
         page = browser.get(LIST)
         self.assertContains(page, "eu/&lt;b&gt;")
         self.assertNotContains(page, 'name="action"')
-        assert browser.post(LIST, PAUSE).status_code == 403
+        assert browser.get(LIST, {"trigger": quote(NAME)}).status_code == 403
+        for action in "pause", "retry":
+            assert browser.post(LIST, {**PAUSE, "action": action}).status_code == 403
         self.assert_unchanged()
+
+    def test_trigger_asks_first_and_retry_logs_the_run(self):
+        browser = self.log_in("change_job")
+        page = f"{LIST}{urllib.parse.quote(quote(NAME))}/change/"
+        question = browser.get(page, {"trigger": quote(NAME)})
+        self.assertContains(question, f'action="{page}"')
+        self.assertNotContains(question, "<b>")
+        assert browser.get(LIST, {"trigger": "x"}).status_code == 404
+        response = browser.post(LIST, {**PAUSE, "action": "retry"})
+        assert [each.level for each in get_messages(response.wsgi_request)] == [ERROR]
+        self.assert_unchanged()
+
+        browser.post(page, {**PAUSE, "action": "trigger"})
+        while not (runs := client.jobs.runs(NAME)):
+            pass
+        self.assertContains(browser.get(page), f'value="{quote(runs[0].id)}"')
+        self.assertNotContains(self.log_in("view_job").get(page), 'value="retry"')
+        browser.post(page, {**PAUSE, "action": "retry", "run": quote(runs[0].id)})
+        assert runs[0].id in LogEntry.objects.latest("id").change_message
+        while len(client.jobs.runs(NAME)) < 2:
+            pass
+        self.assertContains(browser.get(page), 'name="run"', count=1)  # at its newest record
 
     def test_a_row_says_that_a_job_is_retried_and_that_it_has_no_worker(self):
         retried = {"retrying": True, "attempt": 3, "error": "OSError: <full>"}
@@ -197,6 +227,24 @@ def mailer(run):
     while run.sleep(60):
         pass
 """
+BILLING = """
+from pathlib import Path
+
+from django.db import connection, transaction
+
+import quorate
+from quorate.contrib.django import client
+
+@client.cron("0 0 29 2 *", tz="Europe/Berlin", attempts=2, backoff=0)
+def invoices(run):
+    month = f"{run.scheduled:%Y-%m}"
+    for customer in 1, 2, 3, 4:
+        if customer == 3 and Path("outage").exists():
+            raise ConnectionError("the tax service is down")
+        with transaction.atomic(), connection.cursor() as cursor:
+            if quorate.sql.record_once(connection, f"invoice/{month}/{customer}"):
+                cursor.execute("INSERT INTO invoices VALUES (%s, %s)", [customer, run.scheduled])
+"""
 SERVE = """
 from django.contrib.auth.models import User
 from django.core.management import call_command
@@ -212,7 +260,25 @@ call_command("runserver", "{port}", "--noreload")
 # This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
-    assert "Ran 12 tests" in manage(tmp_path, "test")
+    assert "Ran 13 tests" in manage(tmp_path, "test")
+
+
+@contextlib.contextmanager
+def admin_page(browser: Browser, project: Path) -> Iterator[Page]:
+    """Serve a project, run its jobs, and log in to its admin site."""
+    port = free_port()
+    command = [sys.executable, "-u", "manage.py", "shell", "-c", SERVE.format(port=port)]
+    with (
+        Process(command, project / "log", cwd=project) as server,
+        browser.new_page(viewport={"width": 1480, "height": 520}) as page,
+    ):
+        wait_until(lambda: f":{port}/" in server.output or not server.is_running)
+        assert server.is_running, server.output
+        page.goto(f"http://127.0.0.1:{port}/admin/")
+        page.fill("#id_username", "ada")
+        page.fill("#id_password", "secret")
+        page.click("[type=submit]")
+        yield page
 
 
 @pytest.mark.external
@@ -223,24 +289,17 @@ def test_an_operator_runs_pauses_and_resumes_jobs(
     from playwright.sync_api import expect  # the quick tier imports this file without it
 
     write_project(tmp_path, SETTINGS, urls=URLS, jobs=JOBS)
-    port = free_port()
-    command = [sys.executable, "-u", "manage.py", "shell", "-c", SERVE.format(port=port)]
     with (
-        Process(command, tmp_path / "log", cwd=tmp_path) as server,
+        admin_page(browser, tmp_path) as page,
         quorate.Client(tmp_path / "store", timeout=HANG_S) as client,
-        browser.new_page(viewport={"width": 1480, "height": 520}) as page,
     ):
-        wait_until(lambda: f":{port}/" in server.output or not server.is_running)
-        assert server.is_running, server.output
         wait_until(lambda: len(client.jobs.list()) == 4)
-        page.goto(f"http://127.0.0.1:{port}/admin/")
-        page.fill("#id_username", "ada")
-        page.fill("#id_password", "secret")
-        page.click("[type=submit]")
         page.get_by_role("link", name="Jobs", exact=True).click()
 
         def press(job: str, action: str) -> None:
-            page.locator("#jobs tr", has_text=job).locator(f"[value={action}]").click()
+            page.locator("#jobs tr", has_text=job).get_by_role("button", name=action).click()
+            if action == "trigger":
+                page.click("[value=trigger]")
             expect(page.locator(".messagelist .success")).to_contain_text(job)
 
         press("send_invoices", "trigger")
@@ -257,3 +316,54 @@ def test_an_operator_runs_pauses_and_resumes_jobs(
         page.go_back()
         press("clear_sessions", "resume")
         wait_until(lambda: not any(job.paused for job in client.jobs.list()))
+
+
+@pytest.mark.external
+def test_a_billing_run_that_has_failed_halfway_is_finished_and_bills_nobody_twice(
+    browser: Browser, postgres: Database, tmp_path: Path
+) -> None:
+    """The job is that of the guide. The store and the invoices are in one PostgreSQL database."""
+    from playwright.sync_api import expect
+
+    default = {
+        "ENGINE": "django.db.backends.postgresql", "NAME": postgres.name, "HOST": HOST,
+        "PORT": postgres.server.port, "USER": postgres.server.user,
+    }  # fmt: skip
+    database = f"DATABASES = {{'default': {default!r}}}\n"
+    store = f"QUORATE = {{'DATABASE': 'default', 'TIMEOUT': {HANG_S}}}\n"
+    write_project(tmp_path, SETTINGS + database + store, urls=URLS, jobs=BILLING)
+    postgres.sql("CREATE TABLE invoices (customer int, scheduled timestamptz)")
+    (tmp_path / "outage").touch()
+
+    def invoices() -> list[tuple[object, ...]]:
+        return postgres.sql("SELECT * FROM invoices ORDER BY customer")
+
+    with (
+        admin_page(browser, tmp_path) as page,
+        quorate.Client(postgres.url(), timeout=HANG_S) as client,
+    ):
+        wait_until(client.jobs.list)
+        page.get_by_role("link", name="Jobs", exact=True).click()
+        expect(page.locator("[value=retry]")).to_have_count(0)
+        page.get_by_role("button", name="Trigger").click()
+        page.click("[value=trigger]")
+        [failed] = wait_until(lambda: client.jobs.runs("invoices"))
+        assert invoices() == [(customer, failed.scheduled) for customer in (1, 2)]
+
+        (tmp_path / "outage").unlink()
+        page.get_by_role("button", name="Trigger").click()  # the wrong button, which only asks
+        expect(page.locator("[value=retry]")).to_be_visible()
+        page.get_by_role("link", name="Cancel").click()
+        page.locator("#jobs").get_by_role("link", name="invoices").click()
+        page.locator("#runs").get_by_role("button", name="Retry").click()
+        expect(page.locator(".messagelist .success")).to_contain_text(failed.id)
+        wait_until(lambda: len(client.jobs.runs("invoices")) == 2)
+
+        page.reload()
+        expect(page.locator("#jobs .failed, #jobs .bad, [value=retry]")).to_have_count(0)
+        runs = client.jobs.runs("invoices")
+        assert [(run.id, run.outcome) for run in runs] == [
+            (failed.id, "done"),
+            (failed.id, "failed"),
+        ]
+    assert invoices() == [(customer, failed.scheduled) for customer in (1, 2, 3, 4)]

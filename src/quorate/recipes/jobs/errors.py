@@ -19,6 +19,7 @@ class GiveUp(QuorateError):
     one, or to drop a message, return from the function.
 
     Example:
+        >>> import quorate
         >>> raise quorate.GiveUp("the price list for May is missing")
         Traceback (most recent call last):
         quorate.GiveUp: the price list for May is missing
@@ -45,6 +46,7 @@ class RetryAfter(QuorateError):
         InvalidValue: If `seconds` is NaN, or 1e9 or more, as a Unix timestamp is.
 
     Example:
+        >>> import quorate
         >>> retry_after = "120"  # the header of a response with status 429
         >>> raise quorate.RetryAfter(min(int(retry_after), 3600))
         Traceback (most recent call last):
