@@ -20,6 +20,7 @@ These features reach a database through one shared layer:
 
 - `drivers` has the table of supported drivers, and what differs between them. Add a driver there.
 - `connection.adapt` gives any connection, cursor or session the same interface.
+- `old_alembic` recognizes an Alembic that would drop a new table.
 - `sources` opens a connection from a URL, a Django alias, a SQLAlchemy engine or a factory.
 
 No driver or framework is imported unless the application passes an object that needs it. This

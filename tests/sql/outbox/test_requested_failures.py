@@ -1,9 +1,14 @@
 """A handler says what its failure means, with `GiveUp` and `RetryAfter`."""
 
 import asyncio
+import runpy
 import time
+from datetime import UTC, datetime
+from email.utils import formatdate
+from pathlib import Path
 from typing import Any
 
+import httpx2
 import pytest
 
 from quorate import GiveUp, RetryAfter
@@ -11,6 +16,7 @@ from quorate.sql import OutboxMessage, create_outbox
 from quorate.sql.connection import adapt
 from quorate.sql.outbox.schema import now_ms
 from quorate.sql.outbox.table import REQUESTED_WAIT, MessageTable
+from support.meta.source import BLOCK, ROOT
 from support.servers.drivers import DRIVERS
 from support.servers.marks import driver_cases
 from support.simulator import World
@@ -102,3 +108,33 @@ def test_each_server_leaves_a_waiting_key_out_of_the_age(
         assert (status.backlog, status.oldest) == (3, OUTBOX.waiting(db)[2].created.timestamp())
 
     DRIVERS[name].run(DRIVERS[name].new_database(request), body)
+
+
+@pytest.mark.slow
+def test_the_webhook_of_the_guide(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """It caps a requested wait at an hour, and leaves an unreadable one to the backoff."""
+    blocks = BLOCK.finditer((ROOT / "docs/guides/outbox.md").read_text())
+    [program] = [block[3] for block in blocks if block[2].split() == ["webhooks.py"]]
+    monkeypatch.chdir(tmp_path)
+    Path("webhooks.py").write_text(program)
+    guide = runpy.run_path("webhooks.py")
+
+    def deliver(status: int, retry_after: str | None = None) -> None:
+        headers = {} if retry_after is None else {"Retry-After": retry_after}
+        transport = httpx2.MockTransport(lambda _: httpx2.Response(status, headers=headers))
+        payload = {"url": "https://receiver.example/", "event": {}}
+        with httpx2.Client(transport=transport) as receiver:
+            monkeypatch.setattr(httpx2, "post", receiver.post)
+            guide["deliver"](OutboxMessage("id", "a", payload, datetime.now(UTC), 0, None, "hooks"))
+
+    with guide["client"]:
+        deliver(200)
+        deliver(410)
+        for status, error in (401, GiveUp), (500, httpx2.HTTPStatusError):
+            with pytest.raises(error):
+                deliver(status)
+        tomorrow = formatdate(time.time() + 86_400, usegmt=True)
+        for header, wait_s in {"120": 120, "9" * 20: 3600, tomorrow: 3600, "?": 0, None: 0}.items():
+            with pytest.raises(RetryAfter) as caught:
+                deliver(429, header)
+            assert caught.value.seconds == wait_s
