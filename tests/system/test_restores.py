@@ -215,6 +215,7 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
         async def read_and_wait(t: AsyncTransaction) -> str:
             held = await t.get("first", "")
             await asyncio.sleep(8)
+            t.put("paid", held)
             return held
 
         return client.atomic(read_and_wait)()

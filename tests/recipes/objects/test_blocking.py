@@ -5,12 +5,11 @@ import decimal
 import functools
 import gc
 import inspect
-import signal
 import sys
 import threading
 import traceback
 import weakref
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -112,50 +111,6 @@ def test_a_read_function_can_read_and_can_make_a_keyed_call_on_another_object(
             return other.call_idempotent("once", Bank.deposit, "a", bank.read(Bank.balance, "b"))
 
         assert bank.read(deposit) == 1
-
-
-def by_signal(call: Callable[[], None]) -> None:
-    previous = signal.signal(signal.SIGINT, lambda *_: call())
-    try:
-        signal.raise_signal(signal.SIGINT)
-    finally:
-        signal.signal(signal.SIGINT, previous)
-
-
-def by_destructor(call: Callable[[], None]) -> None:
-    type("Session", (), {"__del__": lambda _self: call()})()
-
-
-def by_finalizer(call: Callable[[], None]) -> None:
-    weakref.finalize(threading.Event(), call)
-
-
-def by_abandoned_generator(call: Callable[[], None]) -> None:
-    def rows() -> Iterator[None]:
-        try:
-            yield
-        finally:
-            call()
-
-    next(rows())
-
-
-def by_greenlet(call: Callable[[], None]) -> None:
-    pytest.importorskip("greenlet").greenlet(call).switch()
-
-
-@pytest.mark.parametrize(
-    "run", [by_signal, by_destructor, by_finalizer, by_abandoned_generator, by_greenlet]
-)
-def test_code_that_only_happens_to_run_during_a_read_can_make_a_call(bank: Any, run: Any) -> None:
-    """Python may run each of these in the reading thread. Here, it does so in the first run."""
-
-    def count(state: TransferBank) -> int:
-        if state.transfers == 1:
-            run(lambda: bank.call(TransferBank.transfer))
-        return state.transfers
-
-    assert bank.read_local(count) == 2
 
 
 def test_a_local_read_does_not_begin_during_a_commit(

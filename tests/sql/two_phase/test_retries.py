@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from unittest import mock
 
@@ -27,6 +28,36 @@ def test_a_key_commits_once_in_whichever_order_the_databases_are_used(
         pytest.fail("the block goes on")
     assert (first.repeated, tx.repeated, tx.outcome) == (False, True, Outcome.COMMITTED)
     assert accounts.moved() == (1, 1)
+
+
+@pytest.mark.parametrize("outer", ["atomic", "retrying"])
+def test_only_a_transaction_with_a_key_may_run_in_a_function_that_is_repeated(
+    accounts: Accounts, coordinator: Coordinator, outer: str
+) -> None:
+    """The outer function runs twice. An atomic one does so because of a rival, and not because the
+    inner transaction has read and changed the decision log."""
+    client, runs = accounts.client, []
+    pay = coordinator.retrying(key=lambda: "order 7")(lambda tx: accounts.move(tx))
+
+    def order(t: Any) -> None:
+        runs.append(t)
+        assert len(runs) <= 2
+        with pytest.raises(UsageError):
+            coordinator.retrying()(accounts.move)()
+        if outer == "atomic":
+            t.update("orders", abs, 0)
+        pay()
+        with coordinator.transaction(key=f"fee {len(runs)}") as fee:
+            accounts.move(fee)
+        assert coordinator.outcome(fee.id) is Outcome.COMMITTED
+        if len(runs) == 1:
+            if outer == "retrying":
+                raise Aborted
+            with ThreadPoolExecutor(1) as pool:
+                pool.submit(client.put, "orders", "1").result()
+
+    (client.atomic if outer == "atomic" else coordinator.retrying(backoff=0))(order)()
+    assert (len(runs), accounts.moved()) == (2, (3, 3))  # one payment, and a fee for each run
 
 
 @pytest.mark.parametrize(("key", "error"), [("", ValueError), (7, TypeError)])
@@ -119,7 +150,7 @@ def test_a_function_may_return_a_stream_that_uses_nothing_of_its_transaction(
         return export(tx)
 
     retrying = with_retries(
-        export_async if is_async else export, lambda **_: transaction, 1, 0, None
+        None, export_async if is_async else export, lambda **_: transaction, 1, 0, None
     )
     run = (lambda: asyncio.run(retrying())) if is_async else retrying
     if source == "rows":
@@ -137,7 +168,7 @@ def call(*attempts: Any, key: str | None = "key", is_async: bool = False) -> Any
 
     begin = mock.Mock(side_effect=attempts)
     function = coroutine if is_async else lambda _: "result"
-    retrying = with_retries(function, begin, 3, 0, (lambda: key) if key else None)
+    retrying = with_retries(None, function, begin, 3, 0, (lambda: key) if key else None)
     try:
         result = asyncio.run(retrying()) if is_async else retrying()
     except Exception as error:
