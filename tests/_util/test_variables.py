@@ -1,11 +1,14 @@
 """A path or an address from an environment file is what its author meant, or is rejected."""
 
+import contextlib
 import os
+import sqlite3
 from pathlib import Path
 
 import pytest
 
 from quorate import Client, UsageError, cli
+from quorate.sql import create_outbox
 from quorate.store.config.files import load_config, save_config
 from quorate.store.transports.kinds import find_target
 from support.store.fakes import config_of
@@ -119,6 +122,19 @@ def test_a_command_names_the_variable_with_stray_text(
     error = capsys.readouterr().err
     assert variable in error
     assert "missing" not in error  # a URL may have a password
+
+
+@pytest.mark.parametrize("form", ["{}\n", '"{}"\r'])
+def test_quotes_and_line_ends_around_a_database_are_ignored(
+    form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A secret of Kubernetes often ends with a line break."""
+    with contextlib.closing(sqlite3.connect("shop.db")) as database:
+        create_outbox(database)
+        database.commit()
+    monkeypatch.setenv("QUORATE_OUTBOX_DATABASE", form.format("sqlite:///shop.db"))
+    assert cli.run(["outbox", "list", "mail"]) == 0
+    assert cli.run(["outbox", "list", "mail", "--database", "env:QUORATE_OUTBOX_DATABASE"]) == 0
 
 
 def test_no_job_is_defined_if_its_heartbeat_would_go_astray(

@@ -119,16 +119,23 @@ def test_a_service_starts_after_root_has_run_its_replica_or_is_told_to_chown(hom
     assert "chown" not in serve(**AS_SERVICE)
 
 
+COMMANDS = {
+    "store": "put a b --endpoints ./store",
+    "store/lock": "put a b --endpoints ./store",
+    "cluster": "serve --config cluster/n1.toml",
+    "backup": "restore backup ./new",
+}
+
+
 @pytest.mark.external
-@pytest.mark.parametrize("left", ["store", "store/lock", "cluster"])
+@pytest.mark.parametrize("left", COMMANDS)
 def test_a_command_that_meets_what_root_has_left_names_chown(home: Path, left: str) -> None:
     os.mkdir("store", 0o700)
     os.chown("store", os.geteuid() if left == "store" else SERVICE.pw_uid, -1)
     Path("store/lock").touch(0o600)
     os.mkdir("cluster", 0o700)
-    command = (
-        "serve --config cluster/n1.toml" if left == "cluster" else "put a b --endpoints ./store"
-    )
+    Path("backup").touch(0o600)
+    command = COMMANDS[left]
     done = subprocess.run(
         [*QUORATE, *command.split()], capture_output=True, text=True, **AS_SERVICE
     )

@@ -14,6 +14,7 @@ the time that a client command takes. Its older releases fail with newer release
 module uses only what click documents, so that it works with the version that an application has.
 """
 
+import errno
 import functools
 import inspect
 import os
@@ -28,6 +29,7 @@ from click.core import ParameterSource
 
 from quorate._util.introspection import annotations_of, signature_of
 from quorate._util.variables import check_variable
+from quorate.errors import UsageError
 
 METAVARS = {int: "N", Path: "PATH"}
 
@@ -141,6 +143,9 @@ class _PathType(click.Path):
         # Each backup to `backups/` is meant to go into that directory, and not to be named so.
         if self._is_file and str(value).endswith(("/", os.sep)) and not Path(value).is_dir():
             self.fail(f"no such directory: {value}; create it, or name a file", param, ctx)
+        if os.path.exists(value) and not os.access(value, os.R_OK):  # click would name no cause
+            denial = PermissionError(errno.EACCES, os.strerror(errno.EACCES), value)
+            raise UsageError(f"cannot read {value}: {denial.strerror}") from denial
         return super().convert(value, param, ctx)
 
 
@@ -200,8 +205,10 @@ def _argument(
 
 def _option(name: str, option: Option, values: _ParameterValues) -> click.Option:
     def convert(context: click.Context, _parameter: click.Parameter, parsed: Any) -> Any:
-        is_location = values.item is Path or option.settings.get("metavar") == "URL"
-        if is_location and context.get_parameter_source(name) is ParameterSource.ENVIRONMENT:
+        if (
+            values.item is Path
+            and context.get_parameter_source(name) is ParameterSource.ENVIRONMENT
+        ):
             variable = option.settings["envvar"]
             check_variable(variable, os.environ[variable])
         value = values.convert(parsed)

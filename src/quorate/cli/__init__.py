@@ -42,6 +42,7 @@ from quorate.cli.hang_detector import detect_hangs, user_files
 from quorate.cli.help import print_group_help, print_main_help
 from quorate.errors import QuorateError, UsageError
 lazy from quorate._platform.processes import exit_by_sigint
+lazy from quorate._util.files import chown_advice
 lazy from quorate.cli.completion import print_candidates
 
 INTERRUPTED = 130
@@ -71,7 +72,9 @@ def run(arguments: Sequence[str]) -> int:
             code = _dispatch(words)
         sys.stdout.flush()
     except UsageError as error:
-        return _fail(f"{error}{_user_location(error.__cause__ or error)}", BAD_ARGUMENTS)
+        advice = "" if "chown" in str(error) else chown_advice(error)
+        text = f"{error}; {advice}" if advice else error
+        return _fail(f"{text}{_user_location(error.__cause__ or error)}", BAD_ARGUMENTS)
     except UnicodeEncodeError as error:  # mostly from an argument
         text = f"cannot encode {error.object!r} as {error.encoding}: {error.reason}"
         return _fail(f"{text}{_user_location(error)}", BAD_ARGUMENTS)

@@ -17,6 +17,7 @@ from quorate.sql.drivers import Dialect
 from quorate.sql.sources import is_alias, source_dialect
 from quorate.sql.urls import parse_sqlite_url
 
+OUTBOX_VARIABLE = "QUORATE_OUTBOX_DATABASE"
 DRIVERS = {"psycopg", "pymysql", "sqlite3", "django"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
 _PASSWORD = re.compile(r"://[^:/]*:(.*)@|[?&]\w*(?:password|passwd)=([^&]*)", re.DOTALL)
@@ -36,13 +37,22 @@ NamedUrls = Annotated[
 
 def read_url(argument: str) -> str:
     """Return the URL in an argument, or in the variable that env:VARIABLE names."""
-    if not argument.startswith("env:"):
-        return argument
-    variable = argument.removeprefix("env:")
-    if not os.environ.get(variable):
+    if argument == os.environ.get(OUTBOX_VARIABLE):
+        argument = _from_variable(OUTBOX_VARIABLE)
+    return (
+        _from_variable(argument.removeprefix("env:")) if argument.startswith("env:") else argument
+    )
+
+
+def _from_variable(variable: str) -> str:
+    """Return the URL in a variable, without quotes or white space around it. Raises UsageError."""
+    text = os.environ.get(variable, "").strip()
+    if quoted := re.fullmatch(r"""(["'])(.*)\1""", text):  # a password may end with one quote
+        text = quoted[2]
+    if not text:
         raise InvalidValue(f"environment variable {variable} is not set; set it to a database URL")
-    check_variable(variable, os.environ[variable])
-    return os.environ[variable]
+    check_variable(variable, text)
+    return text
 
 
 def read_source(argument: str) -> str:
