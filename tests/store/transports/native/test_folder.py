@@ -89,6 +89,7 @@ def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_contai
 
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("QUORATE", raising=False)
+    monkeypatch.setenv("CI", "true")  # pytest may be the command of a container
     caplog.set_level(logging.INFO, "quorate")
     assert levels_logged() == []
     (line,) = capsys.readouterr().err.splitlines()

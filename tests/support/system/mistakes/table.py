@@ -236,7 +236,7 @@ MISTAKES = {
     "unknown scheme": Mistake(UsageError, "redis", lambda _: "redis://db1:6379"),
     "empty variable": Mistake(UsageError, "QUORATE", lambda _: ""),
     "unset variable in a container": real(
-        None, "QUORATE", environment={"QUORATE": None, "container": "docker"}
+        None, "QUORATE", environment={"QUORATE": None, "container": "docker", "CI": "true"}
     ),
     "folder without a parent": real(
         Reason.STORE_UNAVAILABLE, "volume/store", lambda site: f"{site.directory}/volume/store"
