@@ -73,6 +73,7 @@ class Lease:
 
         Raises:
             UsageError: If the lease has already been granted.
+                Also in a function that the client may run again: use a block there.
         """
         return self._loop.write(self._async.grant(timeout=timeout))
 
