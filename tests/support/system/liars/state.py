@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Checkpoint, Fetch, Reply, State, Status
 from quorate.server.replica import Server
-from quorate.store.api import framing, messages
+from quorate.store.api import framing
+from quorate.store.api.pbft.credentials import SnapshotPart
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.store.replication.pbft import fetcher, merkle, state_tree
 from quorate.store.replication.pbft.merkle import InnerNode, Leaf
@@ -135,7 +136,7 @@ def offers_a_false_backup(server: Server) -> None:
     replicator = replicator_of(server)
     checkpoints = replicator.checkpoints
 
-    def offer(client: NodeId) -> messages.SnapshotPart:
+    def offer(client: NodeId) -> SnapshotPart:
         part = checkpoints.offer_backup(client)
         tree = _forged_tree(checkpoints._state.tree)
         checkpoints.server.offer(client, tree)

@@ -17,7 +17,7 @@ from quorate.kernel import NodeId
 from quorate.protocols.byzantine.pbft.messages import Executed, Ordered, Restored, StateNeeded
 from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime import Node
-from quorate.store.api.messages import SnapshotPart
+from quorate.store.api.pbft.credentials import SnapshotPart
 from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.store.api.status_report import EventKind, SnapshotTransfer
 from quorate.store.config.files import Config
