@@ -68,7 +68,7 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
             lines have the errors of earlier attempts: the last ten that differ.
         triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
         count: How many scheduled times the record stands for. Counting stops at 10,000. It is 0
-            for the error of an attempt that ended after another worker had taken the run over.
+            for the error of a call that ended without its lock, which is not an outcome.
         last_scheduled: The last scheduled time if the record stands for several; otherwise None.
     """
 
@@ -135,14 +135,15 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         next_time: When the next run or retry is due. The time is in the past if no worker was
             available to start the run. It is None for a paused job. A singleton has a next time
             only if it has just failed.
-        last_run: The record of the most recent run, if there is one.
-        failures: The number of consecutive failed runs. Skipped runs are not counted.
+        last_run: The newest record whose `count` is not 0, if there is one.
+        failures: The number of consecutive failed runs. Skipped runs are not counted. A scheduled
+            job's failure counts until that run or a later one succeeds.
         modules: The modules in which the registered workers define the job's function, sorted.
         attempt: The number of the latest attempt of a run that has no outcome yet; otherwise 0.
         attempts: How many attempts a run may use.
         retrying: Whether an attempt of that run has failed.
         error: Why that attempt has failed, or else why the last run that was started has failed.
-            It is empty once a run has succeeded.
+            It is empty once that run or a later one has succeeded.
         shards: The shards of a sharded job, in order; empty for any other job. Such a job is
             running if any shard is, and has the `failures` and the `error` of its worst shard.
         state: A word for what is happening to the job: "running", "idle", "overdue", "paused",

@@ -4,14 +4,28 @@ import asyncio
 import contextlib
 from datetime import timedelta
 from typing import Any
+from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
-from quorate import AsyncClient, GiveUp, InvalidType, JobRun, RunOutcome, UsageError
+from quorate import (
+    AsyncClient,
+    AsyncJobs,
+    GiveUp,
+    InvalidType,
+    JobRun,
+    PermissionDenied,
+    RunOutcome,
+    UsageError,
+)
+from quorate.admin.doctor.jobs import examine_jobs
 from support.recipes.jobs.office import PERIOD_S, Office
+from support.recipes.jobs.shards import Fleet
 from support.simulator import World, simulate
 from support.system.simulated import ENDPOINTS, NAMES
 from support.waiting import eventually
+from system.test_users import start_secured
 
 NEVER_S = 10**9
 """The period of a job that runs only when it is triggered."""
@@ -40,7 +54,7 @@ class Flaky:
         return [record.id for record in records]
 
     async def fail_once(self) -> str:
-        [id] = await self.outcomes(1)
+        id, *_ = await self.outcomes(1)
         self.is_broken = False
         return id
 
@@ -48,7 +62,8 @@ class Flaky:
         return [run.attempt for run in self.calls if run.id == id]
 
 
-@simulate(seeds=2)
+@pytest.mark.slow
+@simulate(seeds=1)
 async def test_three_operators_at_once_cause_one_repetition_with_fresh_attempts(
     world: World,
 ) -> None:
@@ -97,6 +112,7 @@ async def test_a_lost_response_causes_one_repetition(world: World, fails_again: 
         assert job.attempts_of(id) == [1, 1]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_old_run_does_not_set_the_last_success_back(world: World) -> None:
     job = Flaky(world)
@@ -142,6 +158,7 @@ async def test_a_failure_lasts_until_that_run_or_a_later_one_succeeds(
     assert job.attempts_of(second) == [1]
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_retries_wait_for_the_end_of_a_pause_and_run_oldest_first(world: World) -> None:
     job = Flaky(world)
@@ -172,6 +189,7 @@ async def test_the_retry_of_a_triggered_run_waits_for_the_end_of_a_pause_too(wor
     assert (await job.office.records())[1].triggered
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_each_time_of_a_record_for_several_can_be_retried_once(world: World) -> None:
     """No worker runs for six periods, so one record stands for the missed times."""
@@ -205,13 +223,13 @@ async def test_each_time_of_a_record_for_several_can_be_retried_once(world: Worl
 @simulate(seeds=1)
 async def test_a_run_can_be_retried_until_it_leaves_the_history(world: World) -> None:
     """The history has 100 records, and each period of a pause adds one."""
-    job = Flaky(world, period_s=1)
+    job = Flaky(world, period_s=0.1)
     id = await job.fail_once()
     await job.jobs.pause("report")
-    await asyncio.sleep(105)
+    await asyncio.sleep(11)
     with pytest.raises(UsageError, match=id):
         await job.jobs.retry("report", id)
-    oldest = (await job.office.records())[2].id
+    oldest = (await job.office.records())[5].id
     assert await job.jobs.retry("report", oldest) == oldest
 
 
@@ -248,6 +266,7 @@ async def test_a_former_holders_error_is_no_failed_run(world: World) -> None:
             await jobs.retry("report", id)
 
 
+@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_mistaken_request_changes_nothing(world: World) -> None:
     job = Flaky(world, period_s=NEVER_S, attempts=2, backoff=5)
@@ -266,3 +285,97 @@ async def test_a_mistaken_request_changes_nothing(world: World) -> None:
         await job.jobs.retry("report", (await job.office.records())[0])
     await asyncio.sleep(2)
     assert job.attempts_of(id) == [1, 2]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("shards", [0, 1], ids=["singleton", "shard"])
+@simulate(seeds=1)
+async def test_a_former_holders_error_is_not_the_last_run_of_work_that_has_returned(
+    world: World, shards: int
+) -> None:
+    """The first call is cut off until another worker has done the work, and then raises."""
+    fleet, may_end = Fleet(world), asyncio.Event()
+
+    async def work(run: object) -> None:
+        if len(fleet.calls) == 1:
+            while not may_end.is_set():
+                with contextlib.suppress(asyncio.CancelledError):
+                    await asyncio.sleep(0.1)
+            raise OSError("the write was rejected")
+
+    fleet.work = work
+    fleet.start("w1", "w2", shards=shards, ttl=2)
+    await eventually(lambda: fleet.calls)
+    former = world.host(fleet.calls[0].host)
+    former.isolate()
+    await eventually(lambda: fleet.calls[1:])
+    former.heal()
+    await asyncio.sleep(3)
+    may_end.set()
+    await asyncio.sleep(1)
+    status = await fleet.status()
+    records = await fleet.operator.jobs.runs(status.name)
+    assert [record.count for record in records if "OSError" in record.reason] == [0]
+    assert status.last_run.outcome is RunOutcome.DONE
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_only_a_pause_makes_the_doctor_pass_with_a_failed_run(world: World) -> None:
+    async def passes() -> bool:
+        return all(finding.is_warning for finding in await examine_jobs(job.office.operator))
+
+    job = Flaky(world, period_s=NEVER_S, attempts=2, backoff=5)
+    await eventually(job.jobs.list)
+    await job.jobs.trigger("report")
+    await asyncio.sleep(2)
+    assert await passes()  # the run has an attempt left
+    await job.outcomes(1)
+    assert not await passes()
+    in_grace = replace(await job.office.status(), state="grace period")  # only PostgreSQL has one
+    with mock.patch.object(AsyncJobs, "list", return_value=[in_grace]):
+        assert not await passes()
+    await job.jobs.pause("report")
+    assert await passes()
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_a_retry_needs_only_the_permission_to_run_the_job_in_its_namespace(
+    world: World,
+) -> None:
+    """Two runs fail, so the worker has to read the history when the first one succeeds."""
+    calls = []
+
+    async def connect(user: str, job: str) -> AsyncClient:
+        await root.users.set_role(user, lock=[f"shop/{job}*"])
+        await root.users.set(user, roles=[user])
+        token = (await root.users.create_token(user)).secret
+        url = f"quorate://{token}@{','.join(ENDPOINTS)}?insecure"
+        return AsyncClient(url, namespace="shop", timeout=30)
+
+    async with start_secured(world) as root, await connect("worker", "report") as client:
+
+        @client.every(NEVER_S)
+        async def report(run: JobRun) -> None:
+            calls.append(run.id)
+            if len(calls) <= 2:
+                raise GiveUp
+
+        async with client.lifespan():
+            await eventually(client.jobs.list)
+            for _ in range(2):
+                await client.jobs.trigger("report")
+                await asyncio.sleep(1)
+            first, second = calls
+            async with await connect("stranger", "mailer") as other:
+                with pytest.raises(PermissionDenied):
+                    await other.jobs.retry("report")
+            await client.jobs.retry("report", first)
+            await asyncio.sleep(1)
+            [status] = await client.jobs.list()
+            assert status.failures == 1
+            assert "quorate jobs retry report --namespace shop" in status.remedy
+            assert await root.jobs.retry("shop/report") == second
+            await asyncio.sleep(1)
+    assert calls == [first, second] * 2

@@ -336,3 +336,24 @@ def test_the_error_of_an_unfinished_run_is_recorded_when_the_job_becomes_a_singl
     state.fail(begun(state), "no disk", 12)
     state.redefine(Definition(JobKind.SINGLETON), 2, 13)
     assert ([record.reason for record in state.new_records], state.runs) == (["no disk"], [])
+
+
+def test_only_the_schedule_replaces_a_last_success_from_a_clock_that_was_ahead() -> None:
+    """It is 100, and a wrong clock has had a success at 5000. The run at 10 is then retried."""
+    state = job()
+    state.cursor, state.last_success = 90, 5000
+    state.retry(DueRun(10), 100)
+    state.collect(100)
+    for run, last_success in zip(list(state.runs), (5000, 100), strict=True):
+        state.begin(run, Attempt(5, "worker", 100))
+        state.finish(run, RunOutcome.DONE, "", 101)
+        assert state.last_success == last_success
+
+
+def test_the_failure_of_a_singleton_is_no_failed_run_once_the_job_has_a_schedule() -> None:
+    state = JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0, failures=1, last_error="lost")
+    state.redefine(every(), 2, 5)
+    assert (state.failures, state.last_error) == (0, "")
+    state.failures = 1
+    state.redefine(every(20), 3, 6)  # another schedule does not finish a failed run
+    assert state.failures == 1

@@ -62,7 +62,7 @@ def run_to_retry(
     if run_id is None:
         # This never moves on to an older run, because the success of the latest one closes all
         # failures before it. A caller that has got no response can therefore ask again.
-        if not (failures := open_failures(records)):
+        if not (state.failures and (failures := open_failures(records))):
             raise UsageError(
                 f"the history of job {job!r} has no failed run since its last success; to retry "
                 f"an earlier or a skipped run, pass its id; {listed}"
@@ -76,9 +76,7 @@ def run_to_retry(
             return run
     if state.has_queued(run_id):
         raise UsageError(f"run {run_id!r} has no outcome yet; it is running or waiting")
-    raise UsageError(
-        f"job {job!r} has no run {run_id!r} in its history of {len(records)} records; {listed}"
-    )
+    raise UsageError(f"the history of job {job!r} has no run {run_id!r}; {listed}")
 
 
 def was_repeated(state: JobState, added: Sequence[RunRecord], run_id: str) -> bool:

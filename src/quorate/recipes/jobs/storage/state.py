@@ -294,6 +294,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
             for run in [run for run in self.runs if run.error]:  # which must reach the history
                 self.finish(run, RunOutcome.FAILED, run.error, now)
             self.runs.clear()
+            if definition.kind is JobKind.SCHEDULE:  # a singleton's failure is no run to retry
+                self.failures, self.last_error = 0, ""
             self.is_held = False
         has_new_start = definition.start not in (0, self.definition.start)
         had_schedule = self.definition.kind is JobKind.SCHEDULE

@@ -4,7 +4,16 @@ import asyncio
 import contextlib
 from collections import Counter
 
-from quorate import AsyncClient, JobKind, JobRun, JobStatus, RunOutcome, ShardRun, SingletonRun
+from quorate import (
+    AsyncClient,
+    GiveUp,
+    JobKind,
+    JobRun,
+    JobStatus,
+    RunOutcome,
+    ShardRun,
+    SingletonRun,
+)
 from support.system.conformance.stage import Stage
 from support.waiting import HANG_S, eventually
 
@@ -156,3 +165,31 @@ async def a_triggered_run_is_retried_and_recorded(stage: Stage) -> None:
     assert attempts == [(record.id, 1), (record.id, 2)]
     await stage.client.jobs.forget(stage.name)
     assert await _status(stage) is None
+
+
+async def a_failed_run_is_repeated_once_as_itself(stage: Stage) -> None:
+    calls = []
+    worker, jobs = stage.new_client(), stage.client.jobs
+
+    @worker.cron("0 0 29 2 *", name=stage.name, ttl=HANG_S)
+    async def flaky(run: JobRun) -> None:
+        calls.append((run.id, run.scheduled, run.attempt))
+        if len(calls) == 1:
+            raise GiveUp("the first run fails")
+
+    async def is_done() -> bool:
+        return len(await jobs.runs(stage.name)) == 2
+
+    async with worker.lifespan():
+        await _has_workers(stage, 1)
+        await jobs.trigger(stage.name)
+        await eventually(lambda: jobs.runs(stage.name))
+        await jobs.pause(stage.name)  # so that both requests come before the repetition
+        ids = await asyncio.gather(jobs.retry(stage.name), jobs.retry(stage.name))
+        await jobs.resume(stage.name)
+        await eventually(is_done)
+    done, failed = await jobs.runs(stage.name)
+    assert (done.outcome, failed.outcome) == (RunOutcome.DONE, RunOutcome.FAILED)
+    assert {*ids, done.id} == {failed.id}
+    assert calls == [(failed.id, failed.scheduled, 1)] * 2
+    await jobs.forget(stage.name)
