@@ -32,16 +32,17 @@ class WrongReplica(UsageError):
     @property
     def problem(self) -> str:
         """What is wrong."""
-        own = self.expected and f", the address of {self.expected},"
+        missing = self.expected and f"{self.expected} is not at its address. "
         both = self.twin and f", and so does {self.twin}: two hosts run the file of {self.node}"
-        return f"{self.endpoint}{own} answers as {self.node}{both}"
+        return f"{missing}{self.endpoint} answers as {self.node}{both}"
 
     @property
     def remedy(self) -> str:
         """What to do about it."""
         return (
             f"stop the replica at {self.endpoint}, and start it with the TOML file or QUORATE_NODE "
-            f"of {self.expected or 'its own host'}. If it already has that, correct the address"
+            f"of {self.expected or 'its own host'}. If it already has that, correct the address "
+            "or, in a Byzantine cluster, treat that replica as faulty"
         )
 
 
