@@ -8,7 +8,6 @@ from email.utils import formatdate
 from pathlib import Path
 from typing import Any
 
-import httpx2
 import pytest
 
 from quorate import GiveUp, RetryAfter
@@ -110,9 +109,11 @@ def test_each_server_leaves_a_waiting_key_out_of_the_age(
     DRIVERS[name].run(DRIVERS[name].new_database(request), body)
 
 
-@pytest.mark.slow
+@pytest.mark.external
 def test_the_webhook_of_the_guide(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """It caps a requested wait at an hour, and leaves an unreadable one to the backoff."""
+    import httpx2
+
     blocks = BLOCK.finditer((ROOT / "docs/guides/outbox.md").read_text())
     [program] = [block[3] for block in blocks if block[2].split() == ["webhooks.py"]]
     monkeypatch.chdir(tmp_path)
