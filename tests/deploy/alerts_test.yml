@@ -34,3 +34,43 @@ tests:
         exp_samples:
           - labels: '{alertname="QuorateReplicaLagging", instance="c"}'
             value: 1
+
+  - name: with four of seven replicas up, PBFT has no quorum, but Paxos has one
+    interval: 15s
+    input_series:
+      - {series: 'up{job="quorate-paxos", instance="a"}', values: 1x20}
+      - {series: 'up{job="quorate-paxos", instance="b"}', values: 1x20}
+      - {series: 'up{job="quorate-paxos", instance="c"}', values: 1x20}
+      - {series: 'up{job="quorate-paxos", instance="d"}', values: 1x20}
+      - {series: 'up{job="quorate-paxos", instance="e"}', values: 1x8 0x11}
+      - {series: 'up{job="quorate-paxos", instance="f"}', values: 0x20}
+      - {series: 'up{job="quorate-paxos", instance="g"}', values: 0x20}
+      - {series: 'up{job="quorate-pbft", instance="a"}', values: 1x20}
+      - {series: 'up{job="quorate-pbft", instance="b"}', values: 1x20}
+      - {series: 'up{job="quorate-pbft", instance="c"}', values: 1x20}
+      - {series: 'up{job="quorate-pbft", instance="d"}', values: 1x20}
+      - {series: 'up{job="quorate-pbft", instance="e"}', values: 1x8 0x11}
+      - {series: 'up{job="quorate-pbft", instance="f"}', values: 0x20}
+      - {series: 'up{job="quorate-pbft", instance="g"}', values: 0x20}
+      - {series: 'quorate_pbft_view{job="quorate-pbft", instance="a"}', values: 0x20}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="QuorateMajorityDown", job="quorate-pbft"}'
+            value: 1
+
+  - name: logins that several replicas refuse raise one alert
+    interval: 15s
+    input_series:
+      - {series: 'quorate_auth_rejected_logins_total{job="quorate", instance="a"}', values: 0+15x80}
+      - {series: 'quorate_auth_rejected_logins_total{job="quorate", instance="b"}', values: 0+15x80}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{alertname="QuorateRefusedLogins"}'
+            value: 1

@@ -60,6 +60,56 @@ def test_each_metric_that_is_named_exists_and_the_pages_have_all(tmp_path: Path)
     assert set(alert.findall(GUIDE + REFERENCE)) == set(alert.findall(RULES))
 
 
+@pytest.mark.external
+@pytest.mark.parametrize("protocol", ["paxos", "pbft"])
+def test_grafana_counts_each_request_and_client_once(tmp_path: Path, protocol: str) -> None:
+    """Three clients make 10 writes per second. Replica d dies after two minutes, and c after four.
+
+    Under Paxos, a leads, and the clients also ask b for its ballot. Under PBFT, all replicas serve
+    the clients, and d claims ten times as many writes.
+    """
+    is_pbft = protocol == "pbft"
+    series = []
+    for instance, lifetime in {"a": 24, "b": 24, "c": 16, "d": 8}.items():
+        serves = is_pbft or instance == "a"
+        growth = (1500 if instance == "d" else 150) * serves  # in each 15 seconds
+        values = {
+            'quorate_server_requests_total{type="write",': f"0+{growth}",
+            'quorate_server_requests_total{type="ballot",': f"0+{150 * (instance == 'b')}",
+            "quorate_network_client_connections{": f"{3 * (not is_pbft and instance in 'ab')}+0",
+            "quorate_store_watchers{": f"{3 * serves}+0",
+            "quorate_server_has_leader{": "1+0",
+            "up{": "1+0",
+        } | ({"quorate_pbft_view{": "0+0", "quorate_pbft_clients{": "3+0"} if is_pbft else {})
+        for name, value in values.items():
+            end = "0x20" if name == "up{" else "stale"
+            labelled = f'{name}job="quorate",instance="{instance}"}}'
+            series.append({"series": labelled, "values": f"{value}x{lifetime} {end}"})
+
+    def shows(title: str, line: int, time: str, value: int, labels: str = "{}") -> dict[str, Any]:
+        (panel,) = (it for it in json.loads(DASHBOARD)["panels"] if it["title"] == title)
+        samples = [{"labels": labels, "value": value}]
+        query = f"round({query_of(panel['targets'][line])}, 0.5)"
+        return {"expr": query, "eval_time": time, "exp_samples": samples}
+
+    checks = [shows("Has a leader", 0, "5m", 0)] if is_pbft else []
+    for time in "2m", "2m30s", "4m":
+        checks += [
+            shows("Requests", 0, time, 10, '{type="write"}'),
+            shows("Clients", 0, time, 3),
+            shows("Clients", 1, time, 3),
+            shows("Has a leader", 0, time, 1),
+        ]
+    test = {"interval": "15s", "input_series": series, "promql_expr_test": checks}
+    (tmp_path / "test.json").write_text(json.dumps({"tests": [test]}))
+    promtool("test", "rules", tmp_path / "test.json")
+
+
+def query_of(target: dict[str, str]) -> str:
+    """Return the query for a line of a panel, with Grafana's variables filled in."""
+    return target["expr"].replace("$job", "quorate").replace("$__rate_interval", "1m")
+
+
 class Prometheus:
     """The API of a running server."""
 
@@ -121,7 +171,7 @@ def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
         wait_until(lambda: not server.firing("QuorateNoLeader"))
         for panel in json.loads(DASHBOARD)["panels"]:
             for target in panel["targets"]:
-                query = target["expr"].replace("$job", "quorate").replace("$__rate_interval", "1m")
+                query = query_of(target)
                 wait_until(lambda query=query: server.query(query))  # type: ignore[misc]
 
         leader = cluster.leader()

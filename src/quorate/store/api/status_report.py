@@ -137,8 +137,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         max_skew: The seconds by which the clocks of replicas may differ; 0 unless leases need that.
         disk_free: Free bytes in the data directory, or 0 if large writes are being rejected for
             lack of space.
-        clients: The number of connected clients.
-        clients_max: The maximum number of connected clients.
+        clients: The number of connections to the client port.
+        clients_max: The maximum number of those connections.
         linked: The members to which the replica is connected.
         digest: A checksum of the keys, values and users at the slot `applied`.
         scrub: The results of the checks for corrupted files.
@@ -173,6 +173,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         baselines_s: The round trip that each of those links had at its best.
         expiring_tokens: The valid tokens that expire next, earliest first. Only administrators see
             their ids and users, and others see "".
+        pbft_clients: With PBFT, the number of clients on the peer port, to which programs connect.
+            None under Paxos, and if the replica runs Quorate 0.4.0.
         started: When the replica started, as a Unix timestamp. It tells two of one name apart.
         connections_setting: The setting `limits.connections`; 0 if the replica does not report it.
     """
@@ -227,6 +229,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     round_trips_s: dict[str, float] = {}
     baselines_s: dict[str, float] = {}
     expiring_tokens: list[users.Token] = []
+    pbft_clients: int | None = None
     started: float = 0.0
     connections_setting: int = 0
 
