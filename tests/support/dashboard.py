@@ -38,3 +38,9 @@ def retire(where: str, folder: Path) -> None:
     command = ["backup", str(folder / "last.backup"), "--retire", "--endpoints", where]
     with ThreadPoolExecutor(1) as thread:
         assert thread.submit(run, command).result() == 0
+
+
+def trigger(page: Page, job: str) -> None:
+    """Press Trigger in the row of a job, and confirm."""
+    page.locator(f"[data-job={job}]").get_by_role("button", name="Trigger").click()
+    page.get_by_role("dialog").get_by_role("button", name="Trigger").click()

@@ -49,10 +49,12 @@ def test_a_suspended_server_is_disconnected_and_a_hidden_page_claims_nothing(
             try:
                 expect(health).to_have_text("Disconnected")
                 expect(state).to_have_text("unknown")
+                page.get_by_role("button", name="Pause").click()
+                expect(page.locator("#toast.bad")).to_be_visible()
             finally:
                 ui.resume()
             expect(health).to_have_text("Healthy")
-            expect(state).to_have_text("running")
+            expect(state).to_have_text("paused")
 
             # A hidden page stops polling, but its title remains in the bar of tabs.
             page.evaluate("""() => {

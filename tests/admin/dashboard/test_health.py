@@ -25,6 +25,37 @@ def test_the_verdict_is_green_only_if_the_doctor_exits_with_zero_and_jobs_are_kn
             assert (verdict.tone == "good") == (is_warning and code not in not_working), code
 
 
+def test_a_replica_that_has_lied_once_stays_faulty_until_it_has_a_new_key(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """n4 lies only in the first examination. The third reaches nobody, and learns no keys."""
+    lie = Finding(FindingCode.FAULTY_REPLICA, "n4 lies", "", faulty="n4")
+    results = [
+        Examination([lie], True, keys={"n4": "old"}),
+        Examination([], True, keys={"n4": "old"}),
+        Examination([Finding(FindingCode.UNREACHABLE, "", "")], False),
+        Examination([], True, keys={"n4": "new"}),
+    ]
+
+    async def check_up(*_: object, verifies: bool) -> Examination:
+        return results.pop(0)
+
+    async def scenario() -> list[tuple[str, float | None]]:
+        unused: Any = None
+        examiner = Examiner(unused)
+        return [
+            (health_of(await examiner.latest(unused)).word, examiner.caught_at("n4"))
+            for _ in range(4)
+        ]
+
+    monkeypatch.setattr(health, "check_up", check_up)
+    monkeypatch.setattr(health, "INTERVAL_S", 0)
+    monkeypatch.setattr(health, "WAIT_S", None)
+    (word, time), *later = asyncio.run(scenario())
+    assert (word, bool(time)) == ("Degraded", True)
+    assert later == [("Degraded", time), ("Unreachable", time), ("Healthy", None)]
+
+
 @pytest.mark.parametrize("cause", ["roles", "age"])
 def test_an_outdated_verdict_is_not_green_while_the_next_examination_hangs(
     monkeypatch: pytest.MonkeyPatch, cause: str

@@ -3,6 +3,7 @@
 import json
 import re
 import threading
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -14,7 +15,7 @@ from playwright.sync_api import Browser, Error, expect
 from quorate import Client, LocalCluster
 from quorate.recipes.jobs.operations import diagnosis
 from quorate.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
-from support.dashboard import dashboard
+from support.dashboard import dashboard, trigger
 from support.recipes.bank import Bank
 from support.waiting import HANG_S, wait_until
 
@@ -66,7 +67,7 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         assert started.acquire(timeout=HANG_S)
 
         row = page.locator("[data-job=report]")
-        row.get_by_role("button", name="Trigger").click()
+        trigger(page, "report")
         row.get_by_role("button", name="report").click()
         expect(page.locator(".details")).to_contain_text(f"ValueError: {HOSTILE}")
         expect(page.locator(".details .badge")).to_have_text(["failed"])
@@ -83,6 +84,7 @@ def test_a_double_click_triggers_one_run_and_does_not_undo_a_pause(
         page.on("request", lambda sent: posts.append(sent.url) if sent.post_data else None)
         row = page.locator("[data-job=export]")
         row.get_by_role("button", name="Trigger").dblclick()
+        page.get_by_role("dialog").get_by_role("button", name="Trigger").dblclick()
         expect(row).to_contain_text("done")
         row.get_by_role("button", name="Pause").click()
         expect(row.get_by_role("button", name="Resume")).to_be_enabled()
@@ -93,6 +95,40 @@ def test_a_double_click_triggers_one_run_and_does_not_undo_a_pause(
         assert [url.rpartition("/")[2] for url in posts] == ["trigger-job", "pause-job"]
         page.keyboard.press("Enter")  # a separate press does count
         expect(row.locator(".badge")).to_have_text(["idle"])
+
+
+def test_retry_repeats_the_failed_run_and_trigger_asks_first(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    """The first call fails. Neither a cancelled Trigger nor Retry makes a new run."""
+    calls: list[str] = []
+
+    @root.every(10**9, name="invoices", attempts=1, ttl=HANG_S, run_at_start=True)
+    def invoices(run: Any) -> None:
+        calls.append(run.id)
+        if len(calls) == 1:
+            raise ValueError("one line\n  and another")
+
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        row, history = page.locator("[data-job=invoices]"), page.locator("#jobs .details")
+        expect(page.locator("#alerts .warn", has_text="invoices")).to_be_visible()
+        row.get_by_role("button", name="invoices").click()
+        expect(history).to_contain_text(calls[0])
+        assert "one line\n  and another" in history.inner_text()
+        row.get_by_role("button", name="Trigger").click()
+        expect(page.get_by_role("dialog")).to_contain_text("Retry")
+        page.get_by_role("button", name="Cancel").click()
+
+        expect(history.get_by_role("button", name="Retry")).to_be_visible()
+        with page.expect_request("**/api/retry-job") as sent:
+            row.get_by_role("button", name="Retry").click()
+        assert sent.value.post_data_json == {"job": "invoices", "run": calls[0]}
+        expect(history.locator(".badge")).to_have_text(["done", "failed"])
+        expect(history.get_by_role("button", name="Retry")).to_have_count(0)
+        expect(row.get_by_role("button", name="Retry")).to_have_count(0)
+        expect(page.locator("#alerts")).not_to_contain_text("invoices")
+        assert calls == [calls[0]] * 2
 
 
 def test_the_focus_stays_with_its_job_when_another_job_appears_above(
@@ -106,7 +142,8 @@ def test_the_focus_stays_with_its_job_when_another_job_appears_above(
         other.cron("0 0 29 2 *", name="archive", ttl=HANG_S)(lambda run: None)
         other.start()
         expect(page.locator("[data-job=archive]")).to_be_visible()
-        page.keyboard.press("Enter")
+        for key in "Enter", "Tab", "Enter":  # the question starts on Cancel
+            page.keyboard.press(key)
         expect(page.locator("#toast")).to_contain_text("Triggered")
         assert page.locator("#toast").inner_text() == "Triggered billing."
 
@@ -127,6 +164,7 @@ def test_a_singleton_that_keeps_running_again_is_not_shown_as_failing(
     with dashboard(browser, cluster.connection_string) as page:
         row = page.locator("[data-job=relay]")
         expect(row).to_contain_text("ConnectionError")
+        expect(row).to_contain_text("restarted")
         expect(row.locator(".badge")).to_have_text(["running"])
 
 
@@ -215,8 +253,13 @@ def test_dead_messages_and_transactions_in_doubt_are_shown_until_they_are_mended
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
     def report(status: Status) -> None:
-        root.put(status_key(status), msgspec.json.encode(status))
+        root.put(
+            status_key(status),
+            msgspec.json.encode(msgspec.to_builtins(status) | {"time": time.time()}),
+        )
 
+    root.singleton("orders", ttl=HANG_S)(lambda run: run.sleep(3600))  # in place of the relay
+    root.start()
     report(OutboxStatus("orders", backlog=1200, oldest=1.0, dead=2))
     report(InDoubtStatus("ledger", count=1, oldest=1.0, ids=("some-id",)))
     with dashboard(browser, cluster.connection_string) as page:

@@ -13,7 +13,7 @@ from quorate import Client
 from quorate.admin.setup.cluster_init import init_cluster
 from quorate.admin.setup.supervisor import Supervisor
 from quorate.sql import Outbox, OutboxMessage, create_outbox
-from support.dashboard import dashboard, retire
+from support.dashboard import dashboard, retire, trigger
 from support.recipes.bank import Bank
 from support.servers.ports import free_port
 from support.servers.postgres import PASSWORD, Postgres, role_url
@@ -64,7 +64,7 @@ def use_each_panel(page: Page, client: Client, folder: Path) -> None:
     expect(page.locator("#keys td code")).to_have_text(["colour", "green"])
     expect(page.locator("#keys .heading small")).to_contain_text("1 key, ")
     job = page.locator("[data-job=report]")
-    job.get_by_role("button", name="Trigger").dblclick()
+    trigger(page, "report")
     expect(job).to_contain_text("done")
     assert len(client.jobs.runs("report")) == 1
 
@@ -123,3 +123,6 @@ def test_a_byzantine_cluster_is_followed_from_one_address(
         expect(page.locator("#health")).to_have_text("Degraded")
         expect(page.locator("#alerts")).to_contain_text("n4 is missing")
         expect(page.locator(".replica dl")).to_have_count(3)
+        client.close()
+        replicas.kill("n3")
+        expect(page.locator("#health")).to_have_text("No quorum")

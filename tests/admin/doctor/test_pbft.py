@@ -88,6 +88,8 @@ def test_the_faulty_replica_is_named_and_nobody_else(
     assert (found.code, found.problem.split()[0]) == (code, "n3")
     assert data in found.problem
     assert [finding["code"] for finding in view["health"]["findings"]] == [code]
+    caught = [replica["node"] for replica in view["replicas"] if replica["caught_at"]]
+    assert caught == (["n3"] if code is FindingCode.FAULTY_REPLICA else [])
     assert view["leader"] == "n1"
 
 

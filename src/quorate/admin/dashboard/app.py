@@ -11,9 +11,10 @@ from aiohttp.typedefs import Handler
 from quorate._util import local_page
 from quorate._util.decoding import decode_json
 from quorate.admin.dashboard.cluster_poller import ClusterPoller
+from quorate.admin.dashboard.deferred_responses import DeferredResponses
 from quorate.admin.dashboard.views import JOB_ACTIONS, VIEWS
 from quorate.client.async_client import AsyncClient
-from quorate.errors import BadMessage, UsageError
+from quorate.errors import BadMessage, QuorateError, UsageError
 from quorate.store.api.errors import (
     Code,
     OutcomeUnknown,
@@ -31,9 +32,14 @@ class _JobRequest(msgspec.Struct):
     job: str
 
 
+class _RunRequest(_JobRequest):
+    run: str
+
+
 def create_app(where: Where, client: AsyncClient, secret: str) -> web.Application:
     """Return an application that serves the dashboard under /SECRET/, acting as `client`."""
     cluster = ClusterPoller(where, client)
+    deferred = DeferredResponses()
 
     @web.middleware
     async def admit(request: web.Request, handler: Handler) -> web.StreamResponse:
@@ -59,16 +65,23 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
         await JOB_ACTIONS[request.match_info["action"]](client.jobs, body.job)
         return _json({"data": None})
 
+    async def retry(request: web.Request) -> web.Response:
+        body = decode_json(await request.read(), _RunRequest)
+        return _json({"data": await client.jobs.retry(body.job, body.run)})
+
     async def close(app: web.Application) -> None:
+        deferred.close()
         cluster.close()
 
-    app = web.Application(middlewares=[admit, _explain_errors])
+    app = web.Application(middlewares=[admit, deferred.defer, _explain_errors])
     app.on_response_prepare.append(_add_headers)
     app.on_cleanup.append(close)
     app.router.add_get("/{secret}", _add_slash)
     app.router.add_get("/{secret}/api/cluster", read_cluster)
     app.router.add_get(f"/{{secret}}/api/{{view:{'|'.join(VIEWS)}}}", read_view)
     app.router.add_post(f"/{{secret}}/api/{{action:{'|'.join(JOB_ACTIONS)}}}", act)
+    app.router.add_post("/{secret}/api/retry-job", retry)
+    app.router.add_get("/{secret}/api/responses/{ticket}", deferred.collect)
     app.router.add_get("/{secret}/{file:[^/]*}", _read_file)
     return app
 
@@ -99,6 +112,8 @@ async def _explain_errors(request: web.Request, handler: Handler) -> web.StreamR
         return _error(HTTPStatus.GATEWAY_TIMEOUT, error.code, message)
     except ServiceError as error:
         return _error(HTTPStatus.SERVICE_UNAVAILABLE, error.code, str(error))
+    except QuorateError as error:  # such as a folder whose files are damaged
+        return _error(HTTPStatus.SERVICE_UNAVAILABLE, Code.UNAVAILABLE, str(error))
 
 
 async def _add_slash(request: web.Request) -> web.Response:

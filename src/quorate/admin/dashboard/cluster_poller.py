@@ -1,6 +1,5 @@
 """The part of the dashboard that comes from the reports of the replicas, and needs no leader."""
 
-import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -9,7 +8,7 @@ from msgspec.structs import replace
 
 from quorate.admin.dashboard.health import Examiner, health_of
 from quorate.client.async_client import AsyncClient, core_of
-from quorate.store.api.status_report import Latency, MemberRole, Report
+from quorate.store.api.status_report import Latency, MemberRole, ReplicaRole, Report
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in
@@ -19,6 +18,7 @@ from quorate.store.transports.target import StoreTarget
 from quorate.store.transports.untrusted_status import reached_by_a_correct_one
 
 EVENTS_SHOWN = 100
+_PBFT_ROLES = ReplicaRole.PRIMARY, ReplicaRole.BACKUP, ReplicaRole.CHANGING_VIEW
 
 
 class ClusterPoller:
@@ -39,13 +39,16 @@ class ClusterPoller:
             return await self._read_database(target)
         await target.start(self._timeout_s)
         reached, statuses = await self._survey(target)
-        surveyed_at = time.monotonic()
         reports = reports_in(statuses)
         faults_max = max((status.faults_max for status in statuses), default=0)
         newest = reached_by_a_correct_one([report.applied for report in reports], faults_max)
-        replicas = [_replica(status, self._names, newest) for status in statuses]
-        roles = frozenset((replica["endpoint"], replica.get("role")) for replica in replicas)
+        is_byzantine = faults_max > 0 or any(report.role in _PBFT_ROLES for report in reports)
+        replicas = [_replica(status, self._names, newest, is_byzantine) for status in statuses]
+        # Without a quorum, replicas keep changing their roles. That must not restart each check.
+        roles = frozenset(report.node for report in reports), _leader(reports)
         health = health_of(await self._examiner.latest(reached, roles))
+        for replica in replicas:
+            replica["caught_at"] = self._examiner.caught_at(replica["node"])
         if not reports and any(status.rejection for status in statuses):
             health = replace(health, word="Rejected", tone="bad")
         return {
@@ -54,7 +57,7 @@ class ClusterPoller:
             "leader": _leader(reports),
             "replicas": sorted(replicas, key=lambda replica: replica["node"]),
             "events": _events(reports),
-            "surveyed_at": surveyed_at,
+            "is_byzantine": is_byzantine,
         }
 
     def close(self) -> None:
@@ -91,7 +94,9 @@ def _leader(reports: Sequence[Report]) -> str:
     return max(leaders, key=followers.__getitem__, default="")
 
 
-def _replica(status: ReplicaStatus, names: Mapping[str, str], newest: int) -> dict[str, Any]:
+def _replica(
+    status: ReplicaStatus, names: Mapping[str, str], newest: int, is_byzantine: bool
+) -> dict[str, Any]:
     report = status.report
     if report is None:
         node = names.get(status.endpoint, "")
@@ -109,7 +114,9 @@ def _replica(status: ReplicaStatus, names: Mapping[str, str], newest: int) -> di
         "role": MemberRole.LEARNER if is_learner else report.role,
         "lag": max(newest - report.applied, 0),
         "revision": report.revision,
-        "clients": report.clients,
+        # On the client port, the connection that has asked for this report is no client.
+        "clients": report.pbft_clients if is_byzantine else report.clients - 1,
+        "clock": report.clock,
         "disk_free": report.disk_free,
         "traffic": {
             "writes": _counters(report.writes, report.write_latency),

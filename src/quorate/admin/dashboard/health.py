@@ -5,9 +5,10 @@ import contextlib
 import math
 import time
 from collections.abc import Hashable
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
 from quorate.admin.doctor.checkup import check_up
 from quorate.admin.doctor.findings import Examination, Finding, FindingCode
@@ -30,6 +31,7 @@ _OUTAGES = {
     FindingCode.WRITES_BLOCKED: "Blocked",
     FindingCode.DIVERGED: "Diverged",
     FindingCode.TOO_MANY_FAULTS: "Too many faults",
+    FindingCode.NO_PROGRESS: "No quorum",
 }
 _OF_PROGRAMS = ("job_", "run_", "fence_", "outbox_", "transaction_", "object_")
 """The prefixes of the codes of those problems that leave the store itself intact."""
@@ -70,6 +72,14 @@ def health_of(examination: Examination | None) -> Health:
     return Health("Degraded", "warn", findings)
 
 
+class _Lie(NamedTuple):
+    """The first finding against a faulty replica, its Unix time, and the replica's key then."""
+
+    finding: Finding
+    time: float
+    key: str
+
+
 class Examiner:
     """Repeats the examination of a store in the background, for as long as a page asks for it."""
 
@@ -79,6 +89,7 @@ class Examiner:
         self._roles: Hashable = None
         self._latest: Examination | None = None
         self._ended_at = -math.inf
+        self._lies: dict[str, _Lie] = {}
 
     async def latest(self, target: StoreTarget, roles: Hashable = None) -> Examination | None:
         """Return the latest examination, or None if there is none that is still valid.
@@ -100,6 +111,10 @@ class Examiner:
         age_max_s = GREEN_AGE_MAX_S if health_of(self._latest).tone == "good" else AGE_MAX_S
         return self._latest if time.monotonic() - self._ended_at < age_max_s else None
 
+    def caught_at(self, node: str) -> float | None:
+        """Return the Unix time at which a replica was caught lying, unless it is recovered."""
+        return self._lies[node].time if node in self._lies else None
+
     def stop(self) -> None:
         """Cancel the examination that is running. The next call of `latest` starts another."""
         if self._task is not None:
@@ -111,4 +126,20 @@ class Examiner:
         shared = contextlib.nullcontext(self._client)
         examination = await check_up(target, lambda: shared, verifies=False)
         self._ended_at = time.monotonic()
-        return examination
+        return self._with_earlier_lies(examination)
+
+    def _with_earlier_lies(self, examination: Examination) -> Examination:
+        """A faulty replica need not lie each time, so it stays faulty until it has a new key."""
+        keys = examination.keys
+        self._lies = {
+            node: lie for node, lie in self._lies.items() if keys.get(node, lie.key) == lie.key
+        }
+        others = []
+        for finding in examination.findings:
+            if not (node := finding.faulty):
+                others.append(finding)
+            elif node not in self._lies:
+                problem = f"{finding.problem} (seen at {time.strftime('%Y-%m-%d %H:%M:%S %Z')})"
+                self._lies[node] = _Lie(replace(finding, problem=problem), time.time(), keys[node])
+        lies = [lie.finding for lie in self._lies.values()]
+        return replace(examination, findings=[*lies, *others])

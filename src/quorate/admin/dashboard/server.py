@@ -14,11 +14,14 @@ from quorate._util.scheduling import Meter, Scheduler
 from quorate.admin.dashboard.app import create_app
 from quorate.client.async_client import AsyncClient
 from quorate.errors import UsageError
+from quorate.store.api.limits import KEY_BYTES_MAX
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.dispatcher import IS_MONITORING
 
 SHUTDOWN_TIMEOUT_S = 0.1
+URL_BYTES_MAX = 11 * KEY_BYTES_MAX
+"""A URL can name two keys, and each of their bytes takes five when it is percent-encoded twice."""
 
 
 class DashboardServer:
@@ -61,6 +64,7 @@ class DashboardServer:
             self._app,
             access_log=None,  # it would contain the secret
             shutdown_timeout=SHUTDOWN_TIMEOUT_S,
+            max_line_size=URL_BYTES_MAX,
             auto_decompress=False,  # a compressed body could expand a thousandfold
         )
         await runner.setup()

@@ -8,6 +8,8 @@ from collections.abc import Awaitable, Callable, Mapping
 from itertools import groupby
 from typing import Any
 
+from msgspec.structs import asdict
+
 from quorate._util.escaping import escaped_json, shortened
 from quorate._util.sizes import format_size
 from quorate.admin.dashboard.key_pages import home_of, keys
@@ -17,12 +19,14 @@ from quorate.client.async_jobs import AsyncJobs
 from quorate.errors import UsageError
 from quorate.recipes.jobs.operations.control import JobControl
 from quorate.recipes.jobs.operations.summary import summarize
+from quorate.recipes.jobs.status import JobStatus, RunRecord
+from quorate.recipes.jobs.storage.history import open_failures, retryable
 from quorate.recipes.locks.queue_entries import QueueEntry
 from quorate.recipes.objects.maintenance.control import state_preview
 from quorate.recipes.objects.maintenance.examination import REPLAY_BUDGET, ExaminationAborted
 from quorate.recipes.state_machines.inspection import MESSAGE_CHARACTERS_SHOWN, ObjectSummary
 from quorate.recipes.state_machines.log import MachineLog
-from quorate.sql.status import Status, read_statuses
+from quorate.sql.status import OutboxStatus, read_timed_statuses
 from quorate.store.api.errors import IncompatibleVersion
 from quorate.store.api.name_patterns import NamePattern
 from quorate.store.api.values import qualified_name
@@ -62,6 +66,7 @@ async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
             "summary": summarize(status),
             "runs": runs,
             "may_control": may_control(status.name),
+            **_retries(status, runs),
         }
         for status, runs in histories
     ]
@@ -87,9 +92,21 @@ async def objects(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     ]
 
 
-async def transactions(client: AsyncClient, query: Query) -> list[Status]:
-    """Return the latest reports of outboxes, and of the databases of two-phase commits."""
-    return await read_statuses(core_of(client))
+async def transactions(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """Return the latest reports of outboxes, and of the databases of two-phase commits.
+
+    Only a relay counts the messages of its outbox, so each report says whether one is running.
+    """
+    statuses = await read_timed_statuses(core_of(client))
+    has_outboxes = any(isinstance(status, OutboxStatus) for status, _ in statuses)
+    jobs = await client.jobs.list() if has_outboxes else []
+    running = {job.name for job in jobs if job.running_since and not job.paused}
+    return [
+        asdict(status)
+        | {"type": status.__struct_config__.tag, "time": time}
+        | ({"has_relay": status.name in running} if isinstance(status, OutboxStatus) else {})
+        for status, time in statuses
+    ]
 
 
 VIEWS: dict[str, View] = {
@@ -125,11 +142,21 @@ async def _state(client: AsyncClient, summary: ObjectSummary) -> dict[str, str]:
     return {"text": escaped_json(text), "note": note}
 
 
+def _retries(job: JobStatus, runs: list[RunRecord]) -> dict[str, Any]:
+    """Return the positions of the runs that can be retried, and the id of the open failure."""
+    unfinished = retryable(job.kind, runs)
+    failures = [run for run in open_failures(runs) if run in unfinished]
+    return {
+        "retryable": [runs.index(run) for run in unfinished],
+        "failed_run": failures[-1].id if failures else None,
+    }
+
+
 def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
     holders: list[object] = []
     waiters: list[object] = []
     for entry in entries:
         # JavaScript would round a token of 64 bits.
-        contender = {"process": entry.holder, "token": str(entry.token)}
+        contender = {"process": entry.holder, "token": str(entry.token or ""), "holds": entry.holds}
         (holders if entry.holds else waiters).append(contender)
     return {"name": name, "holders": holders, "waiters": waiters}

@@ -76,7 +76,11 @@ async def examine_pbft(target: ConnectionString) -> Examination:
         )
     statuses = await survey_members(members, credentials)
     findings = list(diagnose_byzantine(members, statuses, earlier, results))
-    return _examination(findings, reports_in(statuses))
+    reports = reports_in(statuses)
+    # A primary that has lost its quorum still leads, and checks of the jobs would only time out.
+    is_available = any(it.leads for it in reports) and len(results) > members.faults_max
+    keys = {node: replica.key for node, replica in members.replicas.items()}
+    return Examination(findings, is_available, reports, keys=keys)
 
 
 def _examination(findings: list[Finding], reports: list[Report]) -> Examination:

@@ -129,7 +129,7 @@ def _differing(values: Mapping[str, Hashable], faults_max: int, what: str) -> It
         )
         for node in sorted(node for node, value in values.items() if value != confirmed[0]):
             problem = f"{node} is faulty: it reports {what} than {others}"
-            yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node))
+            yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node), faulty=node)
 
 
 def _states(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
@@ -155,7 +155,7 @@ def _checkpoints(reports: Sequence[Report], faults_max: int) -> Iterator[Finding
                 if digests.get(node, digest) != digest or witnesses > faults_max:
                     named.add(node)
                     problem = f"{node} is faulty: its checkpoint {seq} differs from the others'"
-                    yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node))
+                    yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node), faulty=node)
 
 
 def _availability(

@@ -1,7 +1,7 @@
 """`quorate ui`: the dashboard in the browser."""
 
 import contextlib
-from typing import Annotated
+from typing import Annotated, get_args
 
 from quorate._util import local_page, terminal
 from quorate._util.parameters import Json, Option
@@ -10,9 +10,20 @@ from quorate.cli.browser import NoBrowser, announce
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.store.transports.target import StoreAccess
 
+Shown = Annotated[
+    str,
+    Option(
+        **get_args(Endpoints)[1].settings
+        | {
+            "help": "The store to show: a connection string, a file that contains one, replica "
+            "addresses, a folder or postgresql://HOST/DATABASE."
+        }
+    ),
+]
+
 
 def ui_command(
-    endpoints: Endpoints = "",
+    endpoints: Shown = "",
     namespace: Namespace = None,
     port: Annotated[
         int, Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")

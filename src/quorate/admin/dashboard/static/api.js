@@ -9,34 +9,48 @@ const SILENT = {
   code: "DISCONNECTED",
   message: "The dashboard's server has stopped responding. Check whether quorate ui is suspended, or its tunnel is down.",
 };
-const PENDING = { code: "PENDING", message: "waiting for the dashboard's server" };
+const PENDING = { code: "PENDING", message: "waiting for a response" };
 
-/** How long a response may take before the previous one counts as old. */
+/** How much longer than the previous response one may take, before the previous one counts as old. */
 const PENDING_MS = 3000;
-/** How long the server may respond to no request at all. It waits up to 5 s for the store. */
+/** The most that the duration of the previous response adds to that. */
+const USUAL_MAX_MS = 10000;
+/** How long the server may say nothing. It responds twice a second, even while it waits for the store. */
 const SILENT_MS = 7000;
 const CHECK_MS = 500;
 
-let respondedAt = performance.now();
-document.addEventListener("visibilitychange", () => (respondedAt = performance.now()));
-
-/** Resolves to {data} or to {error: {code, message}}. */
-async function call(path, options) {
+/**
+ * Resolves to {data} or to {error: {code, message}}. Until then, it regularly calls `onDelay` with
+ * PENDING or SILENT, and with the milliseconds so far. It stops asking once `isWanted` returns false.
+ */
+async function call(path, request, onDelay, isWanted = () => true) {
+  // These count checks, and not time. Otherwise the server would be blamed when a laptop wakes up.
+  let waitedMs = 0;
+  let heardAtMs = 0;
+  // The request is not aborted. A server that is only slow would then never get to respond.
+  const watchdog = setInterval(() => {
+    waitedMs += CHECK_MS;
+    if (isWanted()) onDelay(waitedMs - heardAtMs > SILENT_MS ? SILENT : PENDING, waitedMs);
+  }, CHECK_MS);
   try {
-    const response = await (await fetch(`api/${path}`, options)).json();
-    respondedAt = performance.now();
-    return response;
+    let response = await fetch(`api/${path}`, { ...request, headers: { ...request.headers, Prefer: "respond-async" } });
+    while (response.status === 202) { // see deferred_responses.py
+      if (!isWanted()) return { error: PENDING };
+      heardAtMs = waitedMs;
+      response = await fetch(`api/${response.headers.get("Location")}`);
+    }
+    if (response.headers.get("Content-Type") === "application/json") return await response.json();
+    if (response.status === 403) return { error: DISCONNECTED }; // another server has taken the port
+    return { error: { code: "HTTP", message: `the request has failed with the status ${response.status}` } };
   } catch {
     return { error: DISCONNECTED };
+  } finally {
+    clearInterval(watchdog);
   }
 }
 
-export const post = (action, body) =>
-  call(action, {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify(body),
-  });
+export const post = (action, body, onDelay) =>
+  call(action, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) }, onDelay);
 
 /**
  * Polls a view while the page is visible, and passes on each response. Whenever the latest one has
@@ -44,8 +58,8 @@ export const post = (action, body) =>
  */
 export class Poller {
   #timer;
-  #watchdog;
   #round = 0;
+  #usualMs = 0; // a list of many thousand entries takes seconds to read, and is not old for that
 
   constructor(view, intervalMs, show, parameters = () => ({})) {
     Object.assign(this, { view, intervalMs, show, parameters });
@@ -59,26 +73,17 @@ export class Poller {
   async refresh() {
     clearTimeout(this.#timer);
     const round = ++this.#round;
-    if (document.hidden) return this.#stopWatchdog();
-    this.#startWatchdog();
-    const response = await call(`${this.view}?${new URLSearchParams(this.parameters())}`);
-    if (round !== this.#round) return;
-    this.#stopWatchdog();
+    if (document.hidden) return;
+    const isWanted = () => round === this.#round;
+    let tookMs = 0;
+    const onDelay = (error, waitedMs) => {
+      tookMs = waitedMs;
+      if (error === SILENT || waitedMs > PENDING_MS + this.#usualMs) this.show({ error });
+    };
+    const response = await call(`${this.view}?${new URLSearchParams(this.parameters())}`, {}, onDelay, isWanted);
+    if (!isWanted()) return;
+    this.#usualMs = response.error ? 0 : Math.min(tookMs, USUAL_MAX_MS);
     this.#timer = setTimeout(() => this.refresh(), this.intervalMs);
     this.show(response);
-  }
-
-  // The request is not aborted. A server that is only slow would then never get to respond.
-  #startWatchdog() {
-    const askedAt = performance.now();
-    this.#watchdog ??= setInterval(() => {
-      const now = performance.now();
-      if (now - askedAt > PENDING_MS) this.show({ error: now - respondedAt > SILENT_MS ? SILENT : PENDING });
-    }, CHECK_MS);
-  }
-
-  #stopWatchdog() {
-    clearInterval(this.#watchdog);
-    this.#watchdog = undefined;
   }
 }

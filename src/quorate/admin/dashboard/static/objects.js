@@ -38,7 +38,8 @@ export class Objects extends Panel {
       const shown = small.find(({ name }) => name === this.#opened || objects.length === 1);
       this.#opened = shown?.name ?? null;
     }
-    return table(HEADINGS, objects.map((object) => this.#rows(object)));
+    const textOf = ({ summary, findings }) => [summary.name, summary.class_name, ...findings.map(({ code }) => PROBLEMS[code])].join("\n");
+    return this.pager.show(objects, textOf, (page) => table(HEADINGS, page.map((object) => this.#rows(object))));
   }
 
   #rows({ summary, findings, state }) {

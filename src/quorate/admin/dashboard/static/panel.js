@@ -1,22 +1,25 @@
 // A card that shows one view of the server, and says why if it cannot.
 
 import { Poller, post } from "./api.js";
+import { toast } from "./dialogs.js";
 import { $, html, render } from "./dom.js";
+import * as format from "./format.js";
+import { Pager } from "./pager.js";
 import { empty, heading } from "./widgets.js";
 
 const INTERVAL_MS = 2000;
 const OBSOLETE_MS = 300; // a prompt response replaces obsolete content without a flicker
-const TOAST_MS = 6000;
 const ACCESS_ERRORS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED: "Not authenticated" };
 
 const explain = ({ code, message }) => (code in ACCESS_ERRORS ? `${ACCESS_ERRORS[code]}: ${message}` : message);
 
 /**
  * A subclass names its view, which is also the id of its section, and implements `content(data, isOld)`.
- * It may implement `summary(data)`, `controls()`, `isEmpty(data)` and `parameters()`.
+ * It shows its list through `pager`, and may implement `summary(data)`, `controls()`, `isEmpty(data)` and `parameters()`.
  */
 export class Panel {
   #data;
+  #readAt;
   #error;
   #wasUsed = false;
   #obsoleteTimer;
@@ -25,6 +28,7 @@ export class Panel {
   constructor(view, title) {
     this.title = title;
     this.element = $(`#${view}`);
+    this.pager = new Pager(title.toLowerCase(), () => this.draw());
     this.poller = new Poller(view, INTERVAL_MS, (response) => this.#show(response), () => this.parameters());
   }
 
@@ -66,7 +70,8 @@ export class Panel {
   draw() {
     const data = this.#data;
     const error = this.#error;
-    const problem = error && (data ? `Not up to date: ${error.message}` : explain(error));
+    const reason = error?.code === "DISCONNECTED" ? "the page is disconnected" : error && explain(error); // the header says more
+    const problem = error && (data ? `Not up to date (read ${format.relative(this.#readAt)}): ${reason}` : reason);
     // A panel that has been in use stays open. Otherwise each short-lived lock would move the page.
     this.#wasUsed ||= Boolean(data) && !this.isEmpty(data);
     this.element.classList.toggle("folded", !this.#wasUsed && Boolean(data || !error));
@@ -80,7 +85,11 @@ export class Panel {
 
   /** Carries out an action of the server, and tells the user how it went. */
   async act(action, body, confirmation) {
-    const { error } = await post(action, body);
+    const onDelay = ({ code, message }) =>
+      code === "PENDING"
+        ? toast("The request was sent. Waiting for a response…", "plain")
+        : toast(`${message} The request may still take effect.`, "bad");
+    const { error } = await post(action, body, onDelay);
     toast(error ? explain(error) : confirmation, error ? "bad" : "good");
     await this.refresh();
   }
@@ -90,17 +99,10 @@ export class Panel {
     if (!error || error.code in ACCESS_ERRORS || this.#obsoleteTimer) this.#data = data;
     clearTimeout(this.#obsoleteTimer);
     this.#obsoleteTimer = undefined;
-    this.#error = error;
+    if (data) this.#readAt = Date.now() / 1000;
+    // In an outage, each request waits before it fails. The store's error says more than the wait.
+    const isExplained = this.#error && this.#error.code !== "DISCONNECTED";
+    if (error?.code !== "PENDING" || !isExplained) this.#error = error;
     this.draw();
   }
-}
-
-let toastTimer;
-
-function toast(text, tone) {
-  const element = $("#toast");
-  element.className = tone;
-  render(element, text);
-  clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => element.replaceChildren(), TOAST_MS);
 }
