@@ -77,7 +77,7 @@ def test_a_healthy_cluster_has_no_problem() -> None:
     [
         ("answers wrongly", FindingCode.FAULTY_REPLICA, "n1, n2, n4"),
         ("announces wrong checkpoints", FindingCode.FAULTY_REPLICA, "checkpoint 4"),
-        ("reports as another", FindingCode.MISSING_REPLICA, "n3:7001"),
+        ("reports as another", FindingCode.WRONG_REPLICA, "n3:7001"),
         ("reports no status", FindingCode.MISSING_REPLICA, "n3:7001"),
     ],
 )
@@ -85,7 +85,7 @@ def test_the_faulty_replica_is_named_and_nobody_else(
     liar: str, code: FindingCode, data: str
 ) -> None:
     (found,), view = observed(liar)
-    assert (found.code, found.problem.split()[0]) == (code, "n3")
+    assert (found.code, found.problem[:2]) == (code, "n3")
     assert data in found.problem
     assert [finding["code"] for finding in view["health"]["findings"]] == [code]
     caught = [replica["node"] for replica in view["replicas"] if replica["caught_at"]]
