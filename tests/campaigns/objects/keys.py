@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from unittest import mock
 
 import quorate
+from quorate.store.transports.postgres.target import PostgresDatabase
 from support.servers.postgres import Postgres
 from support.waiting import HANG_S
 
@@ -36,7 +37,7 @@ class Bank:
 
 
 class Clock:
-    """The time of day, which the campaign advances."""
+    """The time of day on the host and in the store, which the campaign advances."""
 
     def __init__(self) -> None:
         self.elapsed_s, self._start = 0.0, time.time()
@@ -111,7 +112,10 @@ def main() -> None:
     options, clock = parser.parse_args(), Clock()
     with Postgres() as server:
         url = server.create_database().url()
-        with mock.patch("time.time", clock):
+        with (
+            mock.patch("time.time", clock),
+            mock.patch.object(PostgresDatabase, "known_time", clock),
+        ):
             is_rejected = asyncio.run(run(url, clock, options.rate, options.hours))
     assert is_rejected == options.exceeds
 

@@ -9,7 +9,6 @@ import os
 import signal
 import sys
 import time
-import types
 import uuid
 from collections.abc import MutableMapping
 from dataclasses import dataclass, field
@@ -18,7 +17,7 @@ from unittest import mock
 
 import quorate
 from quorate import AsyncClient
-from quorate.recipes.objects.calls import idempotency
+from quorate.client.async_client import core_of
 from support.recipes.objects import copy_of
 from support.recipes.releases import migrated
 from support.servers.postgres import Postgres, role_url
@@ -145,8 +144,8 @@ async def rooms(client: AsyncClient, count: int, batch: int = 1) -> dict[str, in
 async def day(client: AsyncClient, hours: int, calls_per_minute: int) -> list[int]:
     """Make idempotent calls while their clock runs fast. Returns each hour's peak of the store."""
     began_at, minute, peaks = time.time(), 0, [0] * hours
-    clock = types.SimpleNamespace(time=lambda: began_at + 60 * minute)
-    with mock.patch.object(idempotency, "time", clock):
+    kind = type(core_of(client).target)
+    with mock.patch.object(kind, "known_time", side_effect=lambda: began_at + 60 * minute):
         async with client.replicated("shop", Room, idempotency_ttl=600) as shop:
             for minute in range(60 * hours):
                 keys = (uuid.uuid4() for _ in range(calls_per_minute))

@@ -52,6 +52,6 @@ def diagnose_objects(usages: Iterable[ObjectUsage]) -> Iterator[Finding]:
                 FindingCode.OBJECT_KEYS_LARGE,
                 f"the idempotency keys of object {usage.summary.name!r} use "
                 f"{format_size(key_bytes)} of the quota of {format_size(usage.quota_bytes)}",
-                "pass a shorter idempotency_ttl to replicated(), let the commands return less, or "
-                "raise the quota with `quorate limits --quota`",
+                "raise the quota with `quorate limits --quota`. Stored keys stay until they "
+                "expire. For new ones, let commands return less, or pass a shorter idempotency_ttl",
             )

@@ -13,9 +13,9 @@ lazy from google.protobuf.message import DecodeError
 from quorate.recipes.codec.argument_classes import argument_class
 
 
-def is_message(value: object) -> bool:
+def is_message(value: Any) -> bool:
     """Check whether a value is a protobuf message."""
-    return "google.Message" in argument_class(type(value)).bases
+    return "google.Message" in argument_class(value.__class__).bases
 
 
 def split_maps(message: Any) -> list[object] | None:

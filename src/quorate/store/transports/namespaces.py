@@ -18,6 +18,7 @@ Source: the package `client/v3/namespace` of etcd.
 import asyncio
 import os
 import re
+from collections.abc import Callable
 from typing import Any
 from urllib.parse import quote
 
@@ -190,6 +191,9 @@ class NamespacedTransport(ClientTransport):
 
     def when_closed(self) -> asyncio.Future[None]:
         return self._transport.when_closed()
+
+    def on_each_connection(self, callback: Callable[[], None]) -> None:
+        self._transport.on_each_connection(callback)
 
     def stop(self, why: str) -> None:
         self._transport.stop(why)

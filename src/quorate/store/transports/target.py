@@ -143,6 +143,10 @@ class StoreTarget(ABC):
         """Return the wall-clock time of each server that reports it, in seconds since 1970."""
         return []
 
+    def known_time(self) -> float | None:
+        """Return the time by which idempotency keys age, if it is known without `clocks`."""
+        return None
+
     def failover(self) -> Failover | None:
         """Return what the latest read has shown of a failover that still affects locks."""
         return None

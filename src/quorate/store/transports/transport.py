@@ -5,6 +5,7 @@ for etcd. A `StoreTarget` creates the right one; all code above this interface i
 """
 
 import asyncio
+from collections.abc import Callable
 from typing import Any, Protocol
 
 from quorate._util.fork import ProcessToken
@@ -60,6 +61,9 @@ class ClientTransport(Protocol):
 
     def when_closed(self) -> asyncio.Future[None]:
         """Return a future that is done after `stop`."""
+
+    def on_each_connection(self, callback: Callable[[], None]) -> None:
+        """Call a function whenever a new connection begins to carry the requests."""
 
     def stop(self, why: str) -> None:
         """Close the connection, and fail everything that is pending."""

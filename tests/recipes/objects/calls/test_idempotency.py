@@ -17,6 +17,7 @@ from quorate.recipes.objects.commit.transactions import ObjectTransaction, SetVa
 from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.schema.definition import definition_of
 from quorate.recipes.state_machines.log import MachineLog
+from quorate.store.transports.target import StoreTarget
 from support.recipes.bank import Bank
 from support.recipes.documents import commit
 from support.recipes.object_faults import (
@@ -56,7 +57,8 @@ async def pay(bank: Any, key: str = "key") -> int:
 
 
 def set_clock(site: Site, seconds: float) -> None:
-    site.patch(idempotency, "time", types.SimpleNamespace(time=lambda: seconds))
+    """Stop the store's clock at a time, as all clients see it."""
+    site.patch(StoreTarget, "known_time", lambda _: seconds)
 
 
 @on_site
@@ -122,7 +124,7 @@ async def test_a_key_outlasts_its_time_by_up_to_half_and_is_then_deleted(site: S
 
 
 @on_site
-async def test_a_retry_from_a_host_whose_clock_is_behind_finds_the_key(site: Site) -> None:
+async def test_a_retry_finds_the_key_after_the_clock_was_set_back(site: Site) -> None:
     bank = await site.open()
     set_clock(site, NOON)
     await pay(bank)
@@ -171,11 +173,12 @@ def test_a_call_deletes_only_the_tables_of_old_keys_and_rejects_a_damaged_record
     def call(workspace: Workspace) -> bytes:
         command = definition.commands["deposit"]
         return idempotency.call_once(
-            runner, 600, id, workspace, "key", command, Digest((1,)), ("a", 1), {}
+            runner, clock, 600, id, workspace, "key", command, Digest((1,)), ("a", 1), {}
         )
 
     state, definition = Document(), definition_of(Bank)
     runner = Runner("bank", definition)
+    clock = types.SimpleNamespace(now=lambda: NOON, may_delete_keys=True)
     writes = {"$directories": UpdateTable({"id": b"1"}), "$keys/1": UpdateTable({"a": b"1"})}
     commit(state, ObjectTransaction(1, {}, {**writes, "$keys": SetValue(b"[1]")}))
     call(workspace := Workspace(state))

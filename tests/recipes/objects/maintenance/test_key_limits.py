@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Iterable
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
@@ -12,8 +13,8 @@ import pytest
 import quorate
 from quorate import AsyncClient, HealthReason
 from quorate.recipes.keys.core import ClientCore
-from quorate.recipes.objects.calls import idempotency
-from quorate.recipes.objects.maintenance import key_admission, key_trimming, reclamation
+from quorate.recipes.objects.calls import idempotency, key_clock
+from quorate.recipes.objects.maintenance import key_reports, key_room, key_trimming, reclamation
 from quorate.recipes.objects.maintenance.collector import Collector
 from quorate.recipes.objects.maintenance.key_limits import KeyLimits
 from quorate.store.api.results import Space
@@ -70,7 +71,9 @@ async def use_up(site: Site, share: float) -> None:
 
 
 def skip(site: Site, seconds: float) -> None:
-    """Advance the time of day, without simulating the timers in between."""
+    """Advance the clocks of all hosts, without simulating the timers in between."""
+    boot_clock = SimpleNamespace(now=lambda earlier=key_clock.clock.now: earlier() + seconds)
+    site.patch(key_clock, "clock", boot_clock)
     site.patch(time, "time", lambda earlier=time.time: earlier() + seconds)
 
 
@@ -162,7 +165,7 @@ async def test_a_failed_measurement_fails_only_its_own_call(site: Site) -> None:
 async def test_a_measurement_decides_about_a_call_even_if_it_is_outdated(site: Site) -> None:
     """Each measurement is outdated at once, as it may be by the calls of other processes."""
     till, usage = await site.open(Till, site.client), Usage(site, 0.6)
-    site.patch(key_admission, "MEASUREMENT_S", -1)
+    site.patch(key_room, "MEASUREMENT_S", -1)
     assert (await sell(till, 1), len(usage.prefixes)) == (1, 1)
 
 
@@ -183,7 +186,7 @@ async def test_a_warning_ends_at_the_next_measurement_that_finds_room(site: Site
     await sell(till, "large", 70_000)
     for share, warnings in (0.49, WARNING), (0.1, []):
         usage.share = share
-        skip(site, key_admission.MEASUREMENT_S + 1)
+        skip(site, key_room.MEASUREMENT_S + 1)
         await sell(till, share, 0)
         await asyncio.sleep(1)
         assert reasons_of(site.client) == warnings
@@ -445,6 +448,35 @@ async def test_keys_with_a_chosen_time_keep_their_results_and_leave_room(site: S
     assert (await sell(till, "new"), reasons_of(site.client)) == (55, [])
 
 
+@pytest.mark.parametrize(
+    ("ttls", "used_share"),
+    [
+        pytest.param([604_800], 0.85, id="keys-with-a-chosen-time"),
+        pytest.param([None, 604_800], 0.85, id="those-exhaust-the-room-beside-default-keys"),
+        pytest.param([None], 0.95, id="other-data-leaves-no-room"),
+        pytest.param([], 0.95, id="no-keys"),
+    ],
+)
+def test_a_shorter_time_is_not_offered_where_it_frees_no_room(ttls, used_share, monkeypatch):
+    """Each key has a result of 20 kB. Two hours later, a shorter time indeed does not help."""
+
+    async def work(site: Site) -> None:
+        for ttl in ttls:
+            await sell(await site.open(Till, idempotency_ttl=ttl), ttl, 20_000)
+        till = await site.open(Till, site.client)
+        Usage(site, used_share)
+        with pytest.raises(quorate.StoreFull) as raised:
+            await till.call_idempotent("new", Till.sell)
+        (problem,) = site.client.health().problems
+        for advice in str(raised.value), problem.remedy:
+            assert ("idempotency_ttl" in advice, "--quota" in advice) == (False, True)
+        await till.close()
+        skip(site, 7200)
+        assert await sell(await site.open(Till, site.client, idempotency_ttl=60), "new") == REJECTED
+
+    on_site(work)(monkeypatch)
+
+
 @pytest.mark.slow
 @on_site
 async def test_a_warning_outlives_its_copy_by_an_hour_and_other_objects_do_not_end_it(site: Site):
@@ -453,7 +485,7 @@ async def test_a_warning_outlives_its_copy_by_an_hour_and_other_objects_do_not_e
         await sell_many(till, range(35))
     await sell_many(await site.open(Till, site.client), range(18))
     assert reasons_of(site.client) == WARNING
-    skip(site, key_admission.WARNING_S + 1)
+    skip(site, key_reports.WARNING_S + 1)
     assert reasons_of(site.client) == []
 
 

@@ -1,7 +1,6 @@
 """Which idempotency keys lose their results or their hashes while room is short."""
 
 import asyncio
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -23,13 +22,8 @@ OLD_S, YOUNG_S = 700, 10
 """The ages of results that may go, and of those that stay unless a call needs their room."""
 
 
-@pytest.fixture(autouse=True)
-def _stopped_clock(monkeypatch):
-    monkeypatch.setattr(time, "time", lambda: NOW)
-
-
 class Keys:
-    """An object with a key of about 1050 bytes for each age. It is also its own committer.
+    """An object with a key of about 1050 bytes for each age. It is its own committer and clock.
 
     Attributes:
         after_commit: What another process does after each change of `trim`.
@@ -53,9 +47,15 @@ class Keys:
         self.change(self.after_commit)
         return CommandOutcome(None)
 
+    def now(self) -> float:
+        return NOW
+
+    async def time_for_deletion(self) -> float:
+        return NOW
+
     def trim(self, limits: KeyLimits, **options: Any) -> str:
         """Trim the keys, and return those that still have their results."""
-        asyncio.run(key_trimming.trim_keys(self.document, self, limits, **options))
+        asyncio.run(key_trimming.trim_keys(self.document, self, self, limits, **options))
         return "".join(self.document.table(TABLE))
 
 
@@ -80,7 +80,7 @@ def test_a_young_result_stays_unless_a_call_would_be_rejected(
 def test_a_result_that_another_process_discards_between_two_transactions_is_skipped(monkeypatch):
     monkeypatch.setattr(key_trimming, "TRANSACTION_KEYS_MAX", 1)
     keys = Keys([OLD_S] * 2 + [YOUNG_S] * 6)
-    keys.after_commit = lambda it: idempotency.discard_results([(TABLE, "1")], it)
+    keys.after_commit = lambda it: idempotency.discard_results([(TABLE, "1")], it, NOW)
     assert keys.trim(KeyLimits(1000, 9000), is_urgent=False) == "234567"
 
 
@@ -89,4 +89,4 @@ def test_a_hash_goes_early_only_if_it_is_older_than_the_chosen_retention(retenti
     """The call ran an hour ago. Without its hash, a retry would run again."""
     keys = Keys([3600])
     assert keys.trim(KeyLimits(0, 0), is_urgent=False, retention_s=retention_s) == ""
-    assert key_hashes.contains(Workspace(keys.document), "0") is is_kept
+    assert key_hashes.contains(Workspace(keys.document), "0", NOW) is is_kept

@@ -1,7 +1,6 @@
 """The clients of a process share one follower, which stops after the last of them."""
 
 import asyncio
-import time
 from typing import Any
 from unittest import mock
 
@@ -33,15 +32,12 @@ def release(host: sharing.FollowerThread, user: object) -> None:
 
 
 def test_the_last_user_waits_for_the_queued_writes(table: Any) -> None:
-    assert sharing.database_clock(URL) is None
     host = sharing.acquire(URL, "first")
     assert sharing.acquire(URL, "last") is host
-    assert sharing.database_clock(URL) is None
     release(host, "first")
     client = mock.Mock()
     host.call_soon(host.follower.attach, client)
     wait_until(lambda: client.admit.called)
-    assert sharing.database_clock(URL) == pytest.approx(time.time(), abs=HANG_S)
     table.before = lambda _: asyncio.sleep(0.05)
     host.call_soon(
         host.follower.submit, client, messages.Write(1, 1, 1, 0, [messages.OpenSession()]), 1
@@ -49,7 +45,6 @@ def test_the_last_user_waits_for_the_queued_writes(table: Any) -> None:
     release(host, "last")
     assert (table.tables.head.slot, table.requests[-1]) == (1, "close")
     assert host._loop.is_closed()
-    assert sharing.database_clock(URL) is None
 
     successor = sharing.acquire(URL, "next")
     assert successor.follower.reader.copy is None

@@ -8,7 +8,6 @@ lists the tables.
 import base64
 import hashlib
 import math
-import time
 from collections import defaultdict
 from collections.abc import Iterable
 
@@ -38,7 +37,7 @@ class HashTableEntry(msgspec.Struct, array_like=True):
     count: int = 0
 
 
-def contains(workspace: Workspace, key: str) -> bool:
+def contains(workspace: Workspace, key: str, now: float) -> bool:
     """Check whether an object has the hash of a key, and that hash has not expired."""
     # This read makes the call conflict with every new hash. Suppose that a call is delayed on its
     # way to the store, its retry commits, and the retry's key loses its result. The delayed call
@@ -53,16 +52,18 @@ def contains(workspace: Workspace, key: str) -> bool:
     return any(
         hashes.startswith(rest, start)
         for expiry, hashes in zip(index, items, strict=True)
-        if rest in hashes and int(expiry) > time.time()
+        if rest in hashes and int(expiry) > now
         for start in range(1, len(hashes), len(rest))
     )
 
 
-def add(workspace: Workspace, keys: Iterable[tuple[str, int]], retention_s: int) -> None:
+def add(
+    workspace: Workspace, keys: Iterable[tuple[str, int]], retention_s: int, now: float
+) -> None:
     """Store the hashes of some keys, each given with the time of its call. Raises BadMessage."""
     by_expiry = defaultdict[int, list[tuple[str, int]]](list)
     for key, stored_at in keys:
-        if (expiry := SLOT_S * math.ceil((stored_at + retention_s) / SLOT_S)) > time.time():
+        if (expiry := SLOT_S * math.ceil((stored_at + retention_s) / SLOT_S)) > now:
             by_expiry[expiry].append((key, stored_at))
     entries = _entries(workspace)
     for expiry, added in by_expiry.items():
@@ -75,12 +76,13 @@ def add(workspace: Workspace, keys: Iterable[tuple[str, int]], retention_s: int)
         workspace.set_item(INDEX_FIELD, str(expiry), msgspec.json.encode(entry))
 
 
-def old_tables(source: Document | Workspace, retention_s: float = math.inf) -> list[int]:
+def old_tables(
+    source: Document | Workspace, now: float, retention_s: float = math.inf
+) -> list[int]:
     """Return the expiries of the tables that have expired, or whose keys are all older than this.
 
     Raises BadMessage.
     """
-    now = time.time()
     return [
         expiry
         for expiry, entry in _entries(source).items()
@@ -88,9 +90,9 @@ def old_tables(source: Document | Workspace, retention_s: float = math.inf) -> l
     ]
 
 
-def delete_old_tables(workspace: Workspace, retention_s: float = math.inf) -> None:
+def delete_old_tables(workspace: Workspace, now: float, retention_s: float = math.inf) -> None:
     """Delete the `old_tables`. Raises BadMessage."""
-    for expiry in old_tables(workspace, retention_s):
+    for expiry in old_tables(workspace, now, retention_s):
         workspace.set_field(_table(expiry), None)
         workspace.set_item(INDEX_FIELD, str(expiry), None)
     if not workspace.table(INDEX_FIELD):

@@ -2,12 +2,14 @@
 
 import asyncio
 import contextlib
+import functools
 import random
 from collections.abc import Awaitable, Callable
 
 from quorate._util.tasks import wait_for_event
 from quorate.errors import QuorateError
 from quorate.recipes.objects.calls import idempotency, key_hashes
+from quorate.recipes.objects.calls.key_clock import KeyClock, key_clock_of
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
 from quorate.recipes.state_machines.local_copy import LocalCopy
@@ -21,6 +23,7 @@ class Collector:
 
     def __init__(self, copy: LocalCopy, document: Document, committer: Committer) -> None:
         self._copy = copy
+        self._clock = key_clock_of(copy.log.core)
         self._document = document
         self._committer = committer
         self._is_requested = asyncio.Event()
@@ -35,15 +38,24 @@ class Collector:
             await wait_for_event(self._is_requested, random.uniform(0.5, 1) * COLLECTION_INTERVAL_S)
             self._is_requested.clear()
             if self._copy.follower.is_serving and self._copy.log.core.is_connected:
+                self._clock.refresh()
                 with contextlib.suppress(QuorateError):  # a call reports the same error
-                    await collect_garbage(self._document, self._committer)
+                    await collect_garbage(self._document, self._committer, self._clock)
                     await trim_keys()
 
 
-async def collect_garbage(document: Document, committer: Committer) -> None:
+async def collect_garbage(document: Document, committer: Committer, clock: KeyClock) -> None:
     """Remove expired idempotency keys, and the partial transactions of dead writers."""
     await committer.remove_abandoned_places()
-    if idempotency.has_expired_keys(document):
-        await committer.submit(idempotency.delete_expired_keys, has_caller=False)
-    if key_hashes.old_tables(document):
-        await committer.submit(key_hashes.delete_old_tables, has_caller=False)
+    await collect_keys(document, committer, clock)
+
+
+async def collect_keys(document: Document, committer: Committer, clock: KeyClock) -> None:
+    """Remove expired idempotency keys. The store's clock is read only if there seem to be some."""
+    for find, delete in (
+        (idempotency.has_expired_keys, idempotency.delete_expired_keys),
+        (key_hashes.old_tables, key_hashes.delete_old_tables),
+    ):
+        if find(document, clock.now()):
+            now = await clock.time_for_deletion()
+            await committer.submit(functools.partial(delete, now=now), has_caller=False)

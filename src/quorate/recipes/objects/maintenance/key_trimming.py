@@ -8,13 +8,12 @@ retention the program has chosen keeps its result, because the program relies on
 import functools
 import itertools
 import math
-import time
 from collections.abc import Callable, Iterator
 
 from quorate.recipes.objects.calls import idempotency, key_hashes
+from quorate.recipes.objects.calls.key_clock import KeyClock
 from quorate.recipes.objects.commit.committer import Committer
 from quorate.recipes.objects.commit.document import Document
-from quorate.recipes.objects.commit.workspace import Workspace
 from quorate.recipes.objects.maintenance.key_limits import KeyLimits
 
 RESULT_S_MIN = 600.0
@@ -27,6 +26,7 @@ TRANSACTION_KEYS_MAX = 4000
 async def trim_keys(
     document: Document,
     committer: Committer,
+    clock: KeyClock,
     limits: KeyLimits,
     *,
     is_urgent: bool,
@@ -37,6 +37,7 @@ async def trim_keys(
     Args:
         document: The state of the object.
         committer: Commits changes of that state.
+        clock: Measures the age of the keys.
         limits: The room for the object's keys.
         is_urgent: Whether a call is rejected unless room is made.
         retention_s: The retention that this process has chosen. Older hashes are deleted.
@@ -45,12 +46,13 @@ async def trim_keys(
         QuorateError: If a change cannot be committed, or the keys are damaged.
     """
 
-    async def commit(work: Callable[[Workspace], None]) -> None:
+    async def commit(change: Callable[..., None]) -> None:
+        work = functools.partial(change, now=await clock.time_for_deletion())
         (await committer.submit(work, has_caller=False)).unwrap()
 
     async def discard_results(age_s: float) -> bool:
-        has_keys = False
-        for keys in itertools.batched(_oldest(document, age_s), TRANSACTION_KEYS_MAX, strict=False):
+        has_keys, oldest = False, _oldest(document, clock.now() - age_s)
+        for keys in itertools.batched(oldest, TRANSACTION_KEYS_MAX, strict=False):
             await commit(functools.partial(idempotency.discard_results, keys))
             has_keys = True
         return has_keys
@@ -58,7 +60,7 @@ async def trim_keys(
     while idempotency.size_of_keys(document) > limits.short_bytes:
         if await discard_results(RESULT_S_MIN):
             continue
-        if retention_s is not None and key_hashes.old_tables(document, retention_s):
+        if retention_s is not None and key_hashes.old_tables(document, clock.now(), retention_s):
             await commit(functools.partial(key_hashes.delete_old_tables, retention_s=retention_s))
             continue
         is_exhausted = idempotency.size_of_keys(document) > limits.exhausted_bytes
@@ -66,8 +68,8 @@ async def trim_keys(
             return
 
 
-def _oldest(document: Document, age_s: float) -> Iterator[tuple[str, str]]:
-    """Yield the tables and keys of the oldest quarter, if all of that quarter has this age."""
+def _oldest(document: Document, latest_at: float) -> Iterator[tuple[str, str]]:
+    """Yield the tables and keys of the oldest quarter, if none of them is from a later time."""
     # The tables are copied, because calls commit while the caller iterates.
     tables = {name: list(document.table(name)) for name in idempotency.default_tables(document)}
     count = math.ceil(TRIMMED_SHARE * sum(map(len, tables.values())))
@@ -80,6 +82,5 @@ def _oldest(document: Document, age_s: float) -> Iterator[tuple[str, str]]:
         return 0 if record is None else idempotency.decode_record(key, record).stored_at
 
     # If each key went as soon as it had the age, a busy object would commit a change for each.
-    latest_at = time.time() - age_s
     if count and stored_at(*next(itertools.islice(keys(), count - 1, None))) <= latest_at:
         yield from itertools.islice((it for it in keys() if 0 < stored_at(*it) <= latest_at), count)

@@ -1,5 +1,6 @@
 """An etcd cluster as a store."""
 
+import time
 from typing import TYPE_CHECKING
 
 from quorate.store.api.errors import Unsupported
@@ -31,8 +32,7 @@ class EtcdCluster(StoreTarget):
         HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
         HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
         HealthReason.KEYS_NEAR_QUOTA: (
-            "pass a shorter idempotency_ttl to replicated(), compact and defragment etcd, or raise "
-            "its quota with --quota-backend-bytes"
+            "compact and defragment etcd, or raise its quota with --quota-backend-bytes"
         ),
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: (
@@ -71,6 +71,9 @@ class EtcdCluster(StoreTarget):
 
         self._identity = self._identity or StoreIdentity(self.name)
         return EtcdTransport(self.url, self._identity)
+
+    def known_time(self) -> float:
+        return time.time()  # etcd reports no clock, so each host goes by its own
 
     def predates_id(self, item: Item, store_id: int) -> bool:
         return self._identity is None or item.create_revision < self._identity.id_revision

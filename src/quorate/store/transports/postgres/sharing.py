@@ -12,7 +12,6 @@ from collections.abc import Callable
 from contextvars import Context
 from typing import Any
 
-from quorate._util import clock
 from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex, new_thread_loop, start_native_thread
 from quorate.store.transports.postgres.follower import LogFollower
@@ -107,15 +106,6 @@ def acquire(url: PostgresUrl, user: object) -> FollowerThread:
             registry.threads[url] = _latest[url] = thread
         registry.threads[url].retain(user)
         return registry.threads[url]
-
-
-def database_clock(url: PostgresUrl) -> float | None:
-    """Estimate the database's wall clock, in seconds since 1970, without a second connection."""
-    registry = _registries.get()
-    thread = registry and registry.threads.get(url)
-    if not thread or thread.follower.reader.head is None:
-        return None
-    return thread.follower.reader.clock.database_ms(int(1000 * clock.now())) / 1000
 
 
 def _inherited_copy(url: PostgresUrl) -> StoreCopy | None:

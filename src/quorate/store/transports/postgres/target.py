@@ -5,6 +5,7 @@ import weakref
 
 import msgspec
 
+from quorate._util import clock
 from quorate.store.api.errors import RequestFailed, Unsupported
 from quorate.store.config.location import Where, read_location_file
 from quorate.store.health.problems import HealthReason
@@ -85,10 +86,14 @@ class PostgresDatabase(StoreTarget):
         self.complete_ids, self.restart_ids = terms.complete_ids, terms.restart_ids
 
     async def clocks(self, timeout_s: float) -> list[float]:
-        from quorate.store.transports.postgres import sharing
-
-        reading = sharing.database_clock(self.url)
+        reading = self.known_time()
         return [] if reading is None else [reading]
+
+    def known_time(self) -> float | None:
+        reader = self._reader and self._reader()  # each response of the database has its clock
+        if not reader or reader.head is None:
+            return None
+        return reader.clock.database_ms(int(1000 * clock.now())) / 1000
 
     def failover(self) -> Failover | None:
         reader = self._reader and self._reader()
