@@ -47,9 +47,10 @@ def test_only_a_transaction_with_a_key_may_run_in_a_function_that_is_repeated(
         if outer == "atomic":
             t.update("orders", abs, 0)
         pay()
-        with coordinator.transaction(key=f"fee {len(runs)}") as fee:
-            accounts.move(fee)
-        assert coordinator.outcome(fee.id) is Outcome.COMMITTED
+        for name in "fee", "tax":  # the tax changes the key from which the fee's outcome was read
+            with coordinator.transaction(key=f"{name} {len(runs)}") as charge:
+                accounts.move(charge)
+            assert coordinator.outcome(charge.id) is Outcome.COMMITTED
         if len(runs) == 1:
             if outer == "retrying":
                 raise Aborted
@@ -57,7 +58,7 @@ def test_only_a_transaction_with_a_key_may_run_in_a_function_that_is_repeated(
                 pool.submit(client.put, "orders", "1").result()
 
     (client.atomic if outer == "atomic" else coordinator.retrying(backoff=0))(order)()
-    assert (len(runs), accounts.moved()) == (2, (3, 3))  # one payment, and a fee for each run
+    assert (len(runs), accounts.moved()) == (2, (5, 5))  # one payment, and two charges per run
 
 
 @pytest.mark.parametrize(("key", "error"), [("", ValueError), (7, TypeError)])
