@@ -161,6 +161,18 @@ def test_a_pipeline_in_autocommit_mode_is_no_transaction(name: str, postgres: Da
 
 
 @pytest.mark.external
+def test_an_unanswered_statement_is_not_taken_for_a_transaction(postgres: Database) -> None:
+    """Until its response is read, psycopg reports that the connection is not idle."""
+    with postgres.connect(autocommit=True) as db:
+        create_inbox(db)
+        with db.pipeline():
+            db.execute("SELECT 1")
+            with pytest.raises(UsageError, match="record_once"):
+                record_once(db, "a")
+    assert postgres.sql("SELECT * FROM quorate_inbox") == []
+
+
+@pytest.mark.external
 def test_a_call_does_not_commit_the_earlier_statements_of_a_pipeline(postgres: Database) -> None:
     """In autocommit mode, PostgreSQL rolls a pipeline back as a whole if a statement fails."""
     postgres.sql("CREATE TABLE notes (n INT)")
