@@ -118,8 +118,8 @@ def test_a_fork_does_not_keep_a_file_locked_that_its_parent_has_released(
     copies = list[int]()
     opened = os.open
 
-    def opened_twice(*args: Any) -> int:
-        file = opened(*args)
+    def opened_twice(*args: Any, **options: Any) -> int:
+        file = opened(*args, **options)
         copies.append(os.dup(file))  # what a fork would inherit
         return file
 
