@@ -54,6 +54,8 @@ def test_the_doctor_names_the_host_that_has_the_wrong_file(kind: type[PaxosSite]
         assert "n2:7001" in first.problem
         assert "n2:7001" not in first.remedy
         assert others == []
+        with pytest.raises(UsageError, match="n3:7001"):  # although the others serve the store
+            await StoreCreation(find_target(where)).run(5, lambda _: None)
 
     run_seed(scenario, 0)
 

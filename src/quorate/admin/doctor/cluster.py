@@ -128,7 +128,7 @@ def diagnose_connection(
 ) -> Iterator[Finding]:
     """Report the voters that a connection string does not list."""
     leader = next((report for report in reports_in(statuses) if report.leads), None)
-    if leader is None or any(map(is_path, connection.endpoints)) or name_findings(statuses):
+    if leader is None or any(map(is_path, connection.endpoints)):
         return
     listed = listed_members(connection, leader.endpoints, statuses)
     missing = [
