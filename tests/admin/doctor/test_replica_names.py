@@ -17,7 +17,7 @@ from quorate.store.config.connection_string import ConnectionString, Credentials
 from quorate.store.config.files import Auth, Limits, Listen
 from quorate.store.config.location import Where
 from quorate.store.transports.kinds import find_target
-from support.simulator import World, run_seed, simulate
+from support.simulator import World, simulate
 
 
 def give_files(site: PaxosSite, **files: str) -> None:
@@ -57,7 +57,7 @@ def test_the_doctor_names_the_host_that_has_the_wrong_file(kind: type[PaxosSite]
         with pytest.raises(UsageError, match="n3:7001"):  # although the others serve the store
             await StoreCreation(find_target(where)).run(5, lambda _: None)
 
-    run_seed(scenario, 0)
+    simulate(scenario, seeds=1)
 
 
 @pytest.mark.parametrize("kind", [PaxosSite, PbftSite])
@@ -75,7 +75,7 @@ def test_no_store_is_created_if_a_host_has_the_wrong_file(
             await StoreCreation(find_target(connection_of(site))).run(5, lambda _: None)
         assert not any(it[PRODUCTION].report().store_id for it in site.servers.values())
 
-    run_seed(scenario, 0)
+    simulate(scenario, seeds=1)
 
 
 @simulate(seeds=1)
@@ -127,4 +127,4 @@ def test_the_doctor_names_the_limit_that_rejects_clients(
         assert ("limits.connections" in finding.remedy) == (connections == 50)
         assert ("ulimit" in finding.remedy) == (connections != 50)
 
-    run_seed(scenario, 0)
+    simulate(scenario, seeds=1)
