@@ -188,8 +188,8 @@ async def test_calls_keep_their_order_while_a_slow_reading_is_under_way(site: Si
 
 @on_site
 async def test_a_distant_host_gets_more_time_for_its_reading(site: Site) -> None:
-    """A new connection takes several round trips of 0.3 s."""
-    site.world.link("far", "n1").delay(0.15, 0.15)
+    """A round trip takes 0.6 s, which is more than a reading gets at first."""
+    site.world.link("far", "n1").delay(0.3, 0.3)
     site.world.host("far").clocks.jump(-WEEKEND_S)
     assert await site.world.host("far").run(pay_once, "key") == await pay_once("key") == 1
 

@@ -690,3 +690,13 @@ async def test_a_sweep_that_is_left_to_another_process_does_not_prolong_a_call(s
     with spy(reclamation, "listed_objects") as listing:
         await asyncio.gather(sweeps.reclaim(reclamation.Urgency.NEW_KEY), sweeps.run(0.5))
     assert listing.call_count == 1
+
+
+@on_site
+async def test_calls_of_different_urgency_share_one_sweep(site: Site) -> None:
+    """The less urgent call takes every other step, which must also do for the more urgent one."""
+    await site.client.create_object("a", Bank())
+    sweeps, urgencies = Sweeps(site), (reclamation.Urgency.FULL_STORE, reclamation.Urgency.NEW_KEY)
+    with spy(reclamation, "listed_objects") as listing:
+        await asyncio.gather(*map(sweeps.reclaim, urgencies))
+    assert listing.call_count == 1
