@@ -40,7 +40,10 @@ def pictured_run() -> Playthrough:
 
 def main() -> None:
     """Take the picture."""
-    with PlaygroundServer(Playground(pictured_run())) as server, sync_playwright() as playwright:
+    with (
+        PlaygroundServer(Playground(pictured_run()).call) as server,
+        sync_playwright() as playwright,
+    ):
         threading.Thread(target=server.serve_forever, daemon=True).start()
         program = shutil.which("chromium")
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])

@@ -35,7 +35,8 @@ class _Sampler:
     one: a call that computes may just be slow because the machine is busy.
     """
 
-    def __init__(self, *, idle_only: bool) -> None:
+    def __init__(self, interval_s: float, *, idle_only: bool) -> None:
+        self._interval_s = interval_s
         self._idle_only = idle_only
         self._processor_s = time.process_time()
         self._last_calls: tuple[FrameType | None, FrameType | None] = (None, None)
@@ -43,13 +44,13 @@ class _Sampler:
     def __call__(self, _signal: int, frame: FrameType | None) -> None:
         used_s = time.process_time() - self._processor_s
         self._processor_s += used_s
-        is_busy = used_s > INTERVAL_S / 20
+        is_busy = used_s > self._interval_s / 20
         frames = [] if self._idle_only and is_busy else _user_frames(frame)
         call = frames[-1] if frames else None
         if call is not None and all(call is earlier for earlier in self._last_calls):
             code = frames[0].f_code
             where = f"{code.co_filename}, line {frames[0].f_lineno}, in {code.co_name}"
-            raise _Hang(f"call timed out after {2 * INTERVAL_S:g} s in {where}")
+            raise _Hang(f"call timed out after {2 * self._interval_s:g} s in {where}")
         self._last_calls = (call, self._last_calls[0])
 
 
@@ -64,25 +65,26 @@ def _user_frames(frame: FrameType | None) -> list[FrameType]:
     return frames
 
 
-def watch() -> None:
+def watch(interval_s: float | None = None) -> None:
     """Start timers that interrupt any call of the user's code that computes or waits too long."""
     if not hasattr(signal, "setitimer"):  # as on Windows
         return
-    signal.signal(signal.SIGVTALRM, _Sampler(idle_only=False))
-    signal.setitimer(signal.ITIMER_VIRTUAL, INTERVAL_S, INTERVAL_S)
-    signal.signal(signal.SIGALRM, _Sampler(idle_only=True))
-    signal.setitimer(signal.ITIMER_REAL, INTERVAL_S, INTERVAL_S)
+    interval_s = interval_s or INTERVAL_S
+    signal.signal(signal.SIGVTALRM, _Sampler(interval_s, idle_only=False))
+    signal.setitimer(signal.ITIMER_VIRTUAL, interval_s, interval_s)
+    signal.signal(signal.SIGALRM, _Sampler(interval_s, idle_only=True))
+    signal.setitimer(signal.ITIMER_REAL, interval_s, interval_s)
 
 
 @contextlib.contextmanager
-def detect_hangs() -> Iterator[None]:
+def detect_hangs(interval_s: float | None = None) -> Iterator[None]:
     """Raise UsageError if the user's code hangs, here or in a worker that has called `watch`."""
     if threading.current_thread() is not threading.main_thread() or not hasattr(signal, "SIGALRM"):
         yield  # only the main thread gets signals
         return
 
     handlers = {number: signal.getsignal(number) for number in (signal.SIGVTALRM, signal.SIGALRM)}
-    watch()
+    watch(interval_s)
     try:
         yield
     except _Hang as hang:

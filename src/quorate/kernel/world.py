@@ -16,10 +16,9 @@ PPM = 1_000_000
 
 
 class Network(enum.Enum):
-    """What the checker's network may do to messages.
+    """What the network may do to messages.
 
-    The simulator chooses its own network faults at random, but it keeps the order of messages on
-    FIFO links; see `Faults.fifo`.
+    The checker explores all of these faults, and the simulator chooses among them at random.
 
     In the checker, these faults also affect the messages that a node sends to itself. A simulated
     or real node receives its own messages exactly once, unless it crashes.
@@ -74,8 +73,8 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         processes: The initial state of each node.
         properties: What must hold.
         observers: The initial states of the observers that properties read.
-        network: What the checker's network may do to messages.
-        crashes: The most crashes in a run of the checker.
+        network: What the network may do to messages.
+        crashes: The most crashes in a run.
         crashable: The nodes that may crash. None means all.
         bounds: Descriptions of the limits that the actors themselves put on a run. The verdict
             mentions these limits.
@@ -98,6 +97,9 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         clocks: How time passes in the checker. Needed for `Timed` actors.
         delivers: Whether `eventually` may assume that every message arrives in the end. Otherwise a
             message that is sent once may be lost permanently, if `network` loses messages.
+        unlimited_faults: Whether the simulator may go beyond `crashes` and `delivers`, which then
+            only keep the checker's search small. On the network `SET`, it then loses messages
+            permanently, crashes the `crashable` nodes any number of times, and damages their disks.
 
     Raises:
         UsageError: If two roles or properties share a name, or a field names an unknown node.
@@ -146,6 +148,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
     rounds: frozenset[str] = frozenset()
     clocks: Clocks | None = None
     delivers: bool = False
+    unlimited_faults: bool = False
 
     def __post_init__(self) -> None:
         _check_fields(self)
@@ -161,6 +164,11 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
             For the name of each role, the index of its node in `processes`.
         """
         return {role.me: i for i, node in enumerate(self.processes) for role in roles_of(node)}
+
+    @property
+    def has_reliable_links(self) -> bool:
+        """Whether `eventually` may rely on the network to deliver each message that is sent."""
+        return self.network is not Network.SET or (self.delivers and not self.unlimited_faults)
 
     def may_crash(self, process: Actor) -> bool:
         """Tell whether `crashable` allows a node to crash.

@@ -71,7 +71,8 @@ class Protocol(msgspec.Struct, frozen=True):
     The module's docstring describes the protocol and names its source; those of roles and messages
     describe these. `model` says which failures and timing are tolerated, and `quorum` how many
     nodes must answer. `failure_free` are settings of the main world for a run without failures or
-    competing nodes, and `cost` is the cost of such a run.
+    competing nodes, and `cost` is the cost of such a run. `simulated` names the worlds that are
+    made for the simulator, and therefore have `World.unlimited_faults`.
     """
 
     module: str
@@ -82,6 +83,7 @@ class Protocol(msgspec.Struct, frozen=True):
     worlds: Mapping[str, WorldMaker]
     cost: Pricing
     failure_free: Mapping[str, object] = {}
+    simulated: tuple[str, ...] = ("main",)
 
     @property
     def name(self) -> str:
@@ -255,18 +257,22 @@ def world_maker(protocol: str, world: str = "main") -> WorldMaker:
     worlds = worlds_of(protocol)
     if world not in worlds:
         raise unknown("world", world, worlds)
-    return worlds[world] if protocol.endswith(".py") else delivering(worlds[world])
+    if protocol.endswith(".py"):
+        return worlds[world]
+    return catalogued(worlds[world], unlimited_faults=world in find(protocol).simulated)
 
 
-def delivering(maker: WorldMaker) -> WorldMaker:
-    """Return the same worlds, in which every message arrives in the end.
+def catalogued(maker: WorldMaker, *, unlimited_faults: bool) -> WorldMaker:
+    """Return the same worlds, with the assumptions of the catalogue.
 
-    The catalogue's worlds omit retransmission to stay small.
+    The catalogue's finite worlds omit retransmission to stay small, so the checker may assume that
+    every message arrives in the end. `unlimited_faults` is true for a world of the simulator.
     """
 
     @functools.wraps(maker)
     def make(**settings: Any) -> World:
-        return msgspec.structs.replace(maker(**settings), delivers=True)
+        world = maker(**settings)
+        return msgspec.structs.replace(world, delivers=True, unlimited_faults=unlimited_faults)
 
     return make
 

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 
 from quorate._util.type_preparation import prepared
-from quorate.kernel import Header, Trace, World
+from quorate.kernel import Header, Network, Trace, World
 from quorate.kernel.process import messages_of
 from quorate.kernel.values import decode_hook
 from quorate.protocols import allowed_file
@@ -40,6 +40,12 @@ def overrides_of(header: Header) -> dict[str, Any]:
     """Return the fields of the world that a trace has replaced, such as by `--crashes`."""
     fields = {name: getattr(header, name) for name in ("network", "crashes", "synchronous")}
     return {name: value for name, value in fields.items() if value is not None}
+
+
+def as_checked(header: Header, world: World) -> Header:
+    """Return the header of a run of the checker, which keeps to synchrony only in rounds."""
+    is_ignored = world.synchronous and world.network is not Network.ROUNDS
+    return msgspec.structs.replace(header, synchronous=False) if is_ignored else header
 
 
 def open_trace(path: Path, imports: Sequence[str] = ()) -> tuple[World, Trace]:

@@ -15,6 +15,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.playground.api import Playground, Request
 from quorate.workbench.playground.server import PlaygroundServer
+from quorate.workbench.sim.campaigns import Task
 from support.workbench.playground.requests import JSON, ask
 
 
@@ -58,5 +59,13 @@ def test_the_command_reports_mistakes_before_it_serves() -> None:
         play_command("paxoss")
     with pytest.raises(UsageError, match="--world, --set"):
         play_command(claim="2pc-blocks", world="small")
-    with PlaygroundServer(Playground()) as server, pytest.raises(UsageError, match="--port 0"):
+    with PlaygroundServer(Playground().call) as server, pytest.raises(UsageError, match="--port 0"):
         play_command("paxos", port=server.server_port)
+
+
+@pytest.mark.slow
+def test_a_trace_that_is_too_large_points_to_replay(tmp_path: Path) -> None:
+    task = Task(protocol="multi_paxos", settings={"values": 150}, steps_max=20)
+    task.traced(0)[1].write(tmp_path / "run.json")
+    with pytest.raises(UsageError, match=r"150.*quorate replay"):
+        play_command(str(tmp_path / "run.json"))

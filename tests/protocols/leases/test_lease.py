@@ -231,7 +231,10 @@ def fares(world: World, judged: Property) -> str:
 def test_at_most_one_client_holds_the_lease_within_the_drift_limit() -> None:
     result = check(lease.small())
     assert result.exit_code == 0
-    assert result.bounds == ("time ends after 300 ms",)
+    assert result.bounds == (
+        "each client stops after attempt 1",
+        "time ends after 300 ms",
+    )
     pin("lease, two clients", result, distinct=93_000, transitions=369_388, depth=21)
 
 

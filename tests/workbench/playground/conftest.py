@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 @pytest.fixture
 def server() -> Iterator[PlaygroundServer]:
-    with PlaygroundServer(Playground()) as server:
+    with PlaygroundServer(Playground().call) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
         server.shutdown()

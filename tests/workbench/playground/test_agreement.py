@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Header, Message, Network, Trace, World
+from quorate.kernel import Actor, Header, Message, Network, Trace, World, eventually
 from quorate.kernel.process import reads_clock
 from quorate.protocols import names, worlds_of
 from quorate.workbench.modelcheck import check
@@ -93,6 +93,35 @@ def test_a_stuck_run_is_a_violation_unless_a_bound_holds(
     assert red(session) == expected
 
 
+class Greeting(Message, frozen=True):
+    pass
+
+
+class Greeter(Actor):
+    is_greeted: bool = False
+
+    def on_start(self, ctx, recovered):
+        if self.me == "a":
+            ctx.send("b", Greeting())
+
+    def on_greeting(self, ctx, src, m: Greeting):
+        self.is_greeted = True
+
+
+@pytest.mark.parametrize(("delivers", "expected"), [(True, []), (False, ["greeted"])])
+def test_a_lost_message_violates_nothing_if_the_world_assumes_delivery(
+    delivers: bool, expected: list[str]
+) -> None:
+    """The only message is lost, and is never sent again. The checker judges this alike."""
+    greeted = eventually("greeted", lambda state: state.actors["b"].is_greeted, True)
+    world = World(processes=(Greeter("a"), Greeter("b")), properties=(greeted,), delivers=delivers)
+    session = Session(world)
+    for move in (StartNode("a"), StartNode("b"), Drop(0)):
+        session.make(move)
+    assert red(session) == expected
+    assert [each.name for each in check(world).verdicts if each.verdict == "violated"] == expected
+
+
 # Traces.
 
 
@@ -152,7 +181,7 @@ def test_each_kind_of_counterexample_opens_without_a_warning(protocol: str, name
     ],
 )
 def test_simulated_runs_open_without_a_warning(protocol: str, world: str) -> None:
-    """Among these seeds are traitors, crashes in synchronous worlds, and lossy FIFO links."""
+    """Among these seeds are traitors, crashes in synchronous worlds, and FIFO links."""
     for seed in range(6):
         _, trace = Task(protocol=protocol, world=world, steps_max=200).traced(seed)
         assert page_of(trace)["broken_assumptions"] == [], seed
@@ -232,7 +261,7 @@ def test_a_trace_that_is_too_long_is_rejected_with_its_length(
 ) -> None:
     monkeypatch.setattr(sessions, "MOVES_MAX", 10)
     _, trace = Task(protocol="heartbeat", steps_max=37).traced(0)
-    with pytest.raises(UsageError, match=f"{len(trace.records)} .*quorate replay"):
+    with pytest.raises(UsageError, match=f" {len(trace.records)} "):
         run_of(trace)
 
 

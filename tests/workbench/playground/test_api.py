@@ -12,7 +12,7 @@ from quorate.protocols import chapters, names, worlds_of
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world, find_mutants
 from quorate.workbench.playground import violation_search
-from quorate.workbench.playground.api import COUNT_MAX, NODES_MAX, Playground, Request
+from quorate.workbench.playground.api import COUNT_MAX, NODES_MAX, Action, Playground, Request
 from quorate.workbench.playground.autoplay import next_move
 from quorate.workbench.playground.links import Playthrough, fragment_of, run_in
 from quorate.workbench.playground.session import Session
@@ -384,3 +384,21 @@ def test_only_traitors_beyond_the_limit_are_too_many() -> None:
         game = Game(f"protocol={name}&world=three")
         game.make(game.state["in_flight"][0]["lies"][0]["move"])
         assert bool(game.state["too_many_traitors"]) == is_too_many
+
+
+def test_edited_settings_carry_over_to_a_mutant_as_far_as_its_world_has_them() -> None:
+    run = Playthrough(Header(protocol="paxos", mutant="forgets_vote", executor="play"))
+    page = Playground().respond(Request(run=run, carried={"acceptors": "5", "learners": "2"}))
+    assert page["run"].header.settings == {"acceptors": "5"}
+
+
+def test_play_stops_once_paxos_only_repeats_its_decision() -> None:
+    """The proposers send the decision again and again. All have decided after a dozen frames."""
+    playground = Playground()
+    page = playground.respond(Request())
+    for _ in range(30):
+        page = playground.respond(Request(Action.PLAY, page["run"]))
+        if page["notice"]:
+            break
+    assert page["notice"]
+    assert sum("Decided" in text for row in page["rows"] for text in row["outputs"]) == 3

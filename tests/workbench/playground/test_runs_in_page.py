@@ -95,6 +95,8 @@ def test_replicas_that_agree_show_one_label_and_the_page_fits_a_laptop(player: P
     lie(player, "r1 → r2 PrePrepare")
     lie(player, "r1 → r3 PrePrepare")
     messages = page.locator("#messages").bounding_box()
+    for row in page.locator("#properties li").all():
+        expect(row).to_be_in_viewport(ratio=0.99)
 
     first_slots = page.locator("#logs td:first-of-type")
     page.click("#play")
@@ -211,6 +213,49 @@ def test_a_mistake_in_the_file_does_not_cost_the_run(
     assert not page.locator("main").is_visible()
     page.click("#notice a")
     expect(page.locator("#clock")).to_contain_text("move 2 of 2")
+
+
+def test_looking_at_an_earlier_move_keeps_those_that_a_mistake_prevents(
+    player: Player, play: Callable[[str], None], tmp_path: Path
+) -> None:
+    """With the node b renamed, only the first of five moves can be made. The player goes back."""
+    page = player.page
+    (tmp_path / "bank.py").write_text(BANK)
+    (tmp_path / "rules.py").write_text("LOWEST = -1")
+    play("bank.py")
+    for label in ("Crash", "Restart", "Crash"):
+        player.at_node("a", label)
+
+    (tmp_path / "bank.py").write_text(BANK.replace('"b"', '"c"'))
+    page.reload()
+    player.wait()
+    player.press("Back")
+    (tmp_path / "bank.py").write_text(BANK)
+    page.reload()
+    player.wait()
+    assert "move 0 of 5" in page.inner_text("#clock")
+    player.press("Step")
+    player.at_node("a", "Crash")
+    assert "move 2 of 2" in page.inner_text("#clock")
+
+
+def test_an_endless_loop_is_named_and_does_not_cost_the_run(
+    player: Player, play: Callable[[str], None], tmp_path: Path
+) -> None:
+    page = player.page
+    (tmp_path / "bank.py").write_text(BANK)
+    (tmp_path / "rules.py").write_text("LOWEST = -1")
+    play("bank.py")
+    player.at_node("a", "Crash")
+
+    (tmp_path / "bank.py").write_text(BANK.replace("ctx.output(Balance(-1))", "while True: pass"))
+    page.reload()
+    page.wait_for_selector("body[aria-busy=false]")
+    expect(page.locator("#notice.error")).to_contain_text(re.compile(r"bank\.py.* 9.*on_start"))
+    (tmp_path / "bank.py").write_text(BANK)
+    page.reload()
+    player.wait()
+    assert "move 3 of 3" in page.inner_text("#clock")
 
 
 def test_a_link_that_is_cut_off_opens_the_first_run_with_a_message(player: Player) -> None:

@@ -56,9 +56,12 @@ def test_a_campaign_ends_early_if_no_run_ends() -> None:
 
 @pytest.mark.slow
 def test_a_few_unfinished_runs_do_not_end_a_campaign() -> None:
-    task = Task(protocol="paxos", world="small", steps_max=248)
-    assert all(run.bounded for run in run_seeds(task, range(36, 39)).runs)
-    assert campaign(task, first=6, count=40).seeds == 40
+    """The limit cuts off about a fifth of the runs: more than three, but fewer than half."""
+    task = Task(protocol="paxos", world="small", walks=False)
+    lengths = sorted(run.steps for run in run_seeds(task, range(40)).runs)
+    result = campaign(msgspec.structs.replace(task, steps_max=lengths[-8]), first=0, count=40)
+    assert result.bounded > 3
+    assert result.seeds == 40
 
 
 @pytest.mark.slow

@@ -1,6 +1,5 @@
 """A FIFO link keeps its own order and no more, under every fault and in a shrunk trace."""
 
-from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -97,11 +96,16 @@ def test_a_shrunk_trace_skips_no_message_of_a_link() -> None:
     assert received == [None, Number(1), Number(2), Number(3)]
 
 
-def test_a_file_with_actors_of_the_catalogue_has_fifo_links_even_if_calm(tmp_path: Path) -> None:
-    path = tmp_path / "model.py"
-    path.write_text(
-        "from quorate.workbench import Actor, Network, World\n"
-        "def world() -> World:\n"
-        "    return World(processes=(Actor('a'),), properties=(), network=Network.FIFO)\n"
-    )
-    assert Task(protocol=str(path), swarm=False).faults(0).fifo is True
+def test_actors_of_the_catalogue_have_fifo_links_even_if_calm() -> None:
+    """With delays of up to a second, a node's next message would overtake its previous one."""
+    slow = {"delay_us": (0, 1_000_000)}
+    task = Task(protocol="flooding_consensus", world="small", swarm=False, fault_settings=slow)
+    for seed in range(5):
+        causes: dict[tuple[str, str], list[int]] = {}
+        for record in (records := task.traced(seed)[1].records):
+            if record.cause is not None:
+                causes.setdefault((records[record.cause].node, record.node), []).append(
+                    record.cause
+                )
+        assert causes
+        assert all(sent == sorted(sent) for sent in causes.values())

@@ -237,7 +237,7 @@ def test_a_protocol_for_one_failure_gets_only_one_crash() -> None:
 
 
 def test_a_file_gets_only_the_faults_that_it_declares(tmp_path: Path) -> None:
-    world = msgspec.structs.replace(build_world("paxos"), crashes=1)
+    world = msgspec.structs.replace(build_world("paxos", "small"), crashes=1)
     assert Task(protocol=str(tmp_path / "own.py")).allowance(world) == Allowance(1, False)
 
 

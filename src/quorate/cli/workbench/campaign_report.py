@@ -15,6 +15,7 @@ from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, tr
 from quorate.kernel import Kind
 from quorate.kernel.handler_coverage import Noted
 from quorate.workbench import display, listing
+from quorate.workbench.bounded_runs import bound_reason, left_open
 from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.sim import SimulationResult
 from quorate.workbench.sim.campaigns import Campaign, Task, campaign
@@ -146,6 +147,7 @@ def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
     data["warnings"] = warnings_in(task, result.noted, result.seeds)
     data["failures"] = [run_as_data(task, run) for run in result.failures]
     named = {"protocol": task.protocol, "world": task.world, "mutant": task.mutant}
+    data["bounds"] = task.build().bounds
     return {**named, **data, "missed": _unreached(task, result)}
 
 
@@ -167,7 +169,11 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
 def _print_table(task: Task, result: Campaign) -> None:
     what = f"mutant {task.mutant}" if task.mutant else f"world {task.world}"
     world = task.build()
-    failing = f", network {world.network.value}, crashes {world.crashes}" if task.is_own else ""
+    failing = (
+        ""
+        if world.unlimited_faults
+        else f", network {world.network.value}, crashes {world.crashes}"
+    )
     cut = f"after {task.steps_max:,} steps, before a verdict"
     walks = f"{result.walks:,} walks, " if result.walks else ""
     terminal.say(
@@ -185,12 +191,17 @@ def _print_table(task: Task, result: Campaign) -> None:
         note = f"by {format_count(count, 'seed')}" if count else ""
         if prop.kind is Kind.EVENTUALLY and not count:
             note = "once faults cease"
+            if prop.name in result.undecided:
+                verdict = "unknown"
+                note = bound_reason(world)
         if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
             verdict = "unknown"
             note = "no seed reached it"
         rows.append((prop.name, prop.kind.value, verdict, note))
 
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
+    if result.undecided and not result.failures:
+        terminal.say(left_open(result.undecided))
     listing.print_warnings(warnings_in(task, result.noted, result.seeds))
     _print_failures(task, result)
 
@@ -210,6 +221,9 @@ def _print_summary_table(results: Sequence[tuple[Task, Campaign]]) -> None:
         note = format_count(len(result.failures), "seed") if result.failures else ""
         if code == 2:
             note = "cut off" if result.bounded or result.interrupted else "a goal is not reached"
+        elif code == 0 and result.undecided:
+            verdict = "unknown"
+            note = bound_reason(task.build())
         figures = (f"{result.seeds:,}", f"{result.deliveries:,}", f"{result.cpu_seconds:,.1f}")
         rows.append((task.protocol, *figures, verdict, note))
 

@@ -1,7 +1,11 @@
 """The command `quorate play`."""
 
 import contextlib
+import threading
+from collections.abc import Callable
+from concurrent.futures import Future
 from pathlib import Path
+from queue import SimpleQueue
 from typing import Annotated
 
 from msgspec.structs import replace
@@ -10,12 +14,14 @@ from quorate import protocols
 from quorate._util import local_page
 from quorate._util.parameters import Argument, Json, Option
 from quorate.cli.browser import NoBrowser, announce
+from quorate.cli.hang_detector import detect_hangs
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind
 from quorate.workbench import display
-from quorate.workbench.playground.api import Playground, Request
+from quorate.workbench.playground.api import Playground, Request, error_response
 from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.server import PlaygroundServer
+from quorate.workbench.playground.session import TooLarge
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import open_trace
 from quorate.workbench.traces.reader import read_header
@@ -23,6 +29,8 @@ lazy from quorate.workbench.studies.lecture import find_claim
 
 PORT = 7300
 """The default port. It is fixed, so that links to runs stay valid after a restart."""
+HANG_INTERVAL_S = 1.0
+"""How often the user's code is sampled. A player waits for the page, so this is short."""
 
 
 def play_command(
@@ -75,7 +83,10 @@ def play_command(
     if claim:
         run = _run_of_claim(claim)
     elif is_trace:
-        run = _run_of_trace(Path(str(protocol)), imports)
+        try:
+            run = _run_of_trace(Path(str(protocol)), imports)
+        except TooLarge as error:
+            raise UsageError(f"{error}; read this trace with `quorate replay`") from error
     else:
         header = Header(
             protocol=protocol or "paxos",
@@ -88,12 +99,38 @@ def play_command(
 
     playground = Playground(run)
     playground.respond(Request())  # report a mistake here, not in the browser
-    with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):
-        announce("playground", server.url, json=json)
-        if not no_browser:
-            local_page.open_in_browser(server.url)
-        server.serve_forever()
+    requests = SimpleQueue[tuple[bytes, Future[str]]]()
+
+    def call(request: bytes) -> str:
+        response = Future[str]()
+        requests.put((request, response))
+        return response.result()
+
+    with _listen(call, port) as server, contextlib.suppress(KeyboardInterrupt):
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            announce("playground", server.url, json=json)
+            if not no_browser:
+                local_page.open_in_browser(server.url)
+            # The user's code runs in the main thread, because only there can a signal interrupt it.
+            while True:
+                request, response = requests.get()
+                response.set_result(_respond(playground, request))
+        finally:
+            server.shutdown()
     return 0
+
+
+def _respond(playground: Playground, request: bytes) -> str:
+    """Respond to a request of the page, or name the function of the user's file that hangs."""
+    try:
+        with detect_hangs(HANG_INTERVAL_S):
+            return playground.call(request)
+    except UsageError as hang:
+        text = f"{hang}. A function must return at once, so look there for an endless loop."
+    except SystemExit:
+        text = "The file's code must not call `exit`."
+    return error_response(text, is_about_file=True)
 
 
 def _names_trace(argument: str) -> bool:
@@ -108,17 +145,17 @@ def _run_of_trace(path: Path, imports: list[str]) -> Playthrough:
         raise UsageError(f"{path} is the recording of a single node; open it with `quorate replay`")
     world, trace = open_trace(path, imports)
     run = run_of(trace)
+    shown = Playground(run).respond(Request())["explanations"]
     # A file that ends after a complete line is valid, but then lacks the violation that it names.
     name = trace.header.violated
-    if any(prop.name == name and prop.kind is Kind.ALWAYS for prop in world.properties):
-        shown = Playground(run).respond(Request())["explanations"]
-        if name not in (explanation["name"] for explanation in shown):
-            problem = f"the run in {path} does not violate “{name}”, as its header says"
-            if not trace.header.protocol.endswith(".py"):
-                raise UsageError(f"{problem}; the file is cut off, or is from another version")
-            return replace(
-                run, title=f"Either the code has changed, or the file is cut off: {problem}."
-            )
+    is_invariant = any(prop.name == name and prop.kind is Kind.ALWAYS for prop in world.properties)
+    if is_invariant and name not in (explanation["name"] for explanation in shown):
+        problem = f"the run in {path} does not violate “{name}”, as its header says"
+        if not trace.header.protocol.endswith(".py"):
+            raise UsageError(f"{problem}; the file is cut off, or is from another version")
+        return replace(
+            run, title=f"Either the code has changed, or the file is cut off: {problem}."
+        )
     return run
 
 
@@ -135,10 +172,10 @@ def _run_of_claim(claim: str) -> Playthrough:
     return run_of(*runs[number or "1"])
 
 
-def _listen(playground: Playground, port: int | None) -> PlaygroundServer:
+def _listen(call: Callable[[bytes], str], port: int | None) -> PlaygroundServer:
     try:
-        return PlaygroundServer(playground, PORT if port is None else port)
+        return PlaygroundServer(call, PORT if port is None else port)
     except OSError as error:
         if port is None:
-            return PlaygroundServer(playground)
+            return PlaygroundServer(call)
         raise UsageError(f"cannot listen on port {port}: {error.strerror}; try --port 0") from error

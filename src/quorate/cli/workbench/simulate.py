@@ -21,6 +21,7 @@ from quorate.kernel.handler_coverage import noted
 from quorate.protocols import full_name, names, settings_of, unknown
 from quorate.workbench import display, listing
 from quorate.workbench.adversary import STRATEGIES
+from quorate.workbench.bounded_runs import bound_reason, left_open
 from quorate.workbench.mutants import with_mutants, world_maker
 from quorate.workbench.sim import Faults
 from quorate.workbench.sim.campaigns import WALKS_MAX, Task, has_walks
@@ -114,7 +115,9 @@ def simulate_command(
 ) -> int:
     """Simulate a protocol in virtual time, with random faults that a seed determines.
 
-    At the end of each run, the faults stop and the command checks liveness.
+    A run has only the faults that its world allows, unless --set asks for more. At the end of each
+    run, the faults stop and the command checks liveness. If a bound of the world has ended the run,
+    the verdict is unknown, which the exit code does not count.
 
     For each seed, the command also takes a few walks. A walk is a short run that ignores time, and
     can find violations of invariants that need many steps. For a protocol with quorums, --waves
@@ -264,7 +267,8 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
         display.write_trace(shrunk.trace if shrunk else trace, path)
 
     if json:
-        terminal.print_json({**run_as_data(task, run), "shrunk": shrunk and shrunk_as_data(shrunk)})
+        data = {**run_as_data(task, run), "bounds": task.build().bounds}
+        terminal.print_json({**data, "shrunk": shrunk and shrunk_as_data(shrunk)})
     else:
         if shrunk is not None:
             print_shrunk(shrunk, path)
@@ -277,6 +281,8 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
         verdict = f"violates {run.violated}" if run.violated else "holds"
         if run.bounded:
             verdict = f"is undecided after {run.steps:,} steps"
+        elif run.undecided:
+            verdict = f"is unknown, because {bound_reason(task.build())}"
         extent = f"{run.virtual_ms / 1000:.1f} virtual seconds"
         if run.walks:
             extent = "in a walk" if run.violated else f"{extent}, {run.walks} walks"
@@ -286,5 +292,7 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
         )
         if run.violated:
             display.offer_command("Run it again", task.command(seed))
+        if run.undecided:
+            terminal.say(left_open(run.undecided))
         listing.print_warnings(warnings_in(task, noted))
     return 1 if run.violated else 2 if run.bounded else 0

@@ -291,5 +291,6 @@ PROTOCOL = Protocol(
     roles=(Node,),
     properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small, "accurate": accurate, "live": live},
+    simulated=("main", "accurate", "live"),
     cost=cost,
 )

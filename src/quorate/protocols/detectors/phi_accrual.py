@@ -167,5 +167,6 @@ PROTOCOL = Protocol(
     roles=(Node,),
     properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small, "live": live},
+    simulated=("main", "live"),
     cost=cost,
 )

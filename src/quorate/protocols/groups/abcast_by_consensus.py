@@ -400,6 +400,7 @@ PROTOCOL = Protocol(
     roles=(Orderer, Instance),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "equal": equal},
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"messages": 1, "senders": 1},
 )

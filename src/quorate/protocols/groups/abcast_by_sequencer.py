@@ -144,6 +144,7 @@ PROTOCOL = Protocol(
     roles=(Member,),
     properties=PROPERTIES,
     worlds={**worlds(Member, PROPERTIES), "cash": cash},
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"messages": 1, "speakers": -1, "crashing": 0, "beats": False, "views": 1},
 )

@@ -192,6 +192,7 @@ PROTOCOL = Protocol(
     roles=(Member,),
     properties=PROPERTIES,
     worlds=worlds(Member, PROPERTIES),
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"messages": 1, "speakers": 1, "crashing": 0, "beats": False, "views": 1},
 )

@@ -70,6 +70,7 @@ PROTOCOL = Protocol(
     roles=(Passer,),
     properties=PROPERTIES,
     worlds=worlds(Passer, PROPERTIES),
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"messages": 1, "speakers": 1, "crashing": 0, "beats": False, "views": 1},
 )

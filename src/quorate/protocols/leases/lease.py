@@ -231,7 +231,10 @@ def world(
     rivals = (Client(f"c{i}", *settings) for i in range(1, clients + 1))
     grantors = (Acceptor(name, term_ms) for name in quorum.nodes)
     processes = (*rivals, *grantors, Resource("r"))
-    return World(processes=processes, observers=(Ledger("ledger"),), properties=FENCED_LEASE)
+    bounds = (f"each client stops after attempt {tries}",) if tries else ()
+    return World(
+        processes=processes, observers=(Ledger("ledger"),), properties=FENCED_LEASE, bounds=bounds
+    )
 
 
 def small(acceptors: int = 1, drift_ppm: int = CLOCKS.drift_ppm, looks: bool = True) -> World:

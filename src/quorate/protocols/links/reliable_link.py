@@ -246,6 +246,7 @@ PROTOCOL = Protocol(
     roles=(Sender, Receiver, DurableSender, DurableReceiver),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "equal": equal},
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"senders": 1, "items": 3, "window": 1},
 )

@@ -393,6 +393,7 @@ PROTOCOL = Protocol(
         "uniform": uniform,
         "late": late,
     },
+    simulated=("main", "colocated"),
     cost=cost,
     failure_free={"proposers": 1},
 )

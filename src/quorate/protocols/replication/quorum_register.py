@@ -234,6 +234,7 @@ PROTOCOL = Protocol(
     roles=(Client, Replica),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "weighted": weighted},
+    simulated=("main", "weighted"),
     cost=cost,
     failure_free={"writers": 1, "readers": 0, "writes": 1},
 )

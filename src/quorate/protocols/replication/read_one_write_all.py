@@ -342,6 +342,7 @@ PROTOCOL = Protocol(
     roles=(Client, Replica),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "equal": equal},
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"tasks": "w"},
 )

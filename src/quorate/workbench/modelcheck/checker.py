@@ -13,11 +13,11 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World
 from quorate.kernel.handler_coverage import forget, noted
 from quorate.kernel.process import messages_of
+from quorate.workbench.bounded_runs import TIME_ENDS, time_ends
 from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.lint.world_warnings import find_warnings
-from quorate.workbench.modelcheck.bounded_runs import TIME_ENDS, time_ends
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch

@@ -8,6 +8,7 @@ from quorate._util import terminal
 from quorate._util.sizes import format_count
 from quorate.kernel import Kind
 from quorate.workbench import listing
+from quorate.workbench.bounded_runs import left_open
 from quorate.workbench.modelcheck.report import (
     print_caveats,
     print_headline,
@@ -96,8 +97,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
                 f"The bound `within` cut the search at {states}. The states just beyond it were "
                 "judged, but not explored."
             )
-        if names := ", ".join(repr(v.name) for v in self.verdicts if v.bounded):
-            sentences.append(f"The bounds leave {names} open, which the exit code does not count.")
+        if names := [v.name for v in self.verdicts if v.bounded]:
+            sentences.append(left_open(names))
         endings = (Kind.AT_REST.value, Kind.EVENTUALLY.value)
         if not any(v.kind in endings for v in self.verdicts):
             sentences.append(

@@ -18,7 +18,7 @@ from quorate import protocols
 from quorate._util.introspection import signature_of
 from quorate.errors import UsageError
 from quorate.kernel import World, WorldMaker
-from quorate.protocols import delivering, worlds_of
+from quorate.protocols import catalogued, worlds_of
 
 __all__ = ["Mutant", "build_world", "find_mutants", "mutant", "swapped", "world_maker"]
 
@@ -106,7 +106,9 @@ def mutant[Broken: type](
             worlds = worlds_of(protocol)
             maker = world or worlds.get("small") or protocols.world_maker(protocol)
             if not protocol.endswith(".py"):
-                maker = delivering(maker)
+                # More faults expose a mutant sooner. The same world with the check in place must
+                # survive them, or else the mutant sets `unlimited_faults=False`.
+                maker = catalogued(maker, unlimited_faults=True)
             return Mutant(
                 name=re.sub(r"(?<!^)(?=[A-Z])", "_", broken.__name__).lower(),
                 protocol=protocol,

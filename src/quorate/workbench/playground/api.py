@@ -1,9 +1,9 @@
 """The API of the playground's page: a single call with a JSON request and a JSON response."""
 
 import enum
-import inspect
 import re
 from collections.abc import Sequence
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -22,10 +22,9 @@ from quorate.workbench.playground.links import EXECUTOR, Playthrough, fragment_o
 from quorate.workbench.playground.moves import Lie, Move, StartNode
 from quorate.workbench.playground.page_state import Data, page_state
 from quorate.workbench.playground.protocol_file import ProtocolFile
-from quorate.workbench.playground.session import ImpossibleMove, Session
-from quorate.workbench.playground.trace_import import as_modelled
+from quorate.workbench.playground.session import ImpossibleMove, Session, TooLarge
 from quorate.workbench.playground.violation_search import find_violation, search_obstacle
-from quorate.workbench.trace_world import world_of
+from quorate.workbench.trace_world import as_checked, world_of
 
 FIRST_RUN = Playthrough(Header(protocol="paxos", executor=EXECUTOR))
 NODES_MAX = 24
@@ -51,12 +50,14 @@ class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A request to perform an action on a run.
 
     The run is `run` if that is given, or else the one in a link's `fragment`. Without either, it is
-    the run with which the playground was started.
+    the run with which the playground was started. `carried` has the settings that the player edited
+    in the previous world. They apply as far as the run's world has settings of these names.
     """
 
     action: Action = Action.SHOW
     run: Playthrough | None = None
     fragment: str = ""
+    carried: dict[str, Any] = {}
 
 
 class Playground:
@@ -88,12 +89,9 @@ class Playground:
             is_about_file = self._is_own(run.header)
             response = self.respond(replace(decoded, run=run))
         except (QuorateError, msgspec.DecodeError) as error:
-            response = {"error": str(error), "is_about_file": is_about_file}
+            return error_response(str(error), is_about_file=is_about_file)
         except Exception as error:  # the user's property or world has raised an exception
-            response = {
-                "error": f"{error!r}{error_location(error)}",
-                "is_about_file": is_about_file,
-            }
+            return error_response(f"{error!r}{error_location(error)}", is_about_file=is_about_file)
         return msgspec.json.encode(response, enc_hook=encode_hook).decode()
 
     def respond(self, request: Request) -> Data:
@@ -102,10 +100,15 @@ class Playground:
         Raises UsageError for an unknown world or an impossible move.
         """
         run = self._run_of(request)
-        header = run.header
-        self._admit(header)
-        if self._file is not None and self._is_own(header):
+        self._admit(run.header)
+        if self._file is not None and self._is_own(run.header):
             self._file.refresh()
+        if request.carried:
+            run = replace(run, header=_with_settings(run.header, request.carried))
+            self._admit(run.header)
+
+        header = run.header
+        if self._is_own(header):
             return self._respond_for_file(request.action, run)
         try:
             return self._perform(request.action, run)
@@ -132,11 +135,13 @@ class Playground:
         except ImpossibleMove as error:
             if run.moves is None or error.index >= len(run.moves):
                 raise
-            shortened = Playthrough(run.header, run.moves[: error.index])
-            notice = f"With the file's present code, {error}. The run now ends before that move."
-            # The address keeps the later moves, because the next edit may make them possible again.
+            notice = (
+                f"With the file's present code, {error}. The run stops before that move, and "
+                "keeps the later ones until you make a new move."
+            )
+            # The next edit may make the later moves possible again, so the address keeps its place.
             kept = {"notice": notice, "fragment": fragment_of(run)}
-            return self._perform(Action.SHOW, shortened) | kept
+            return self._perform(Action.SHOW, replace(run, at=error.index)) | kept
 
     def _perform(self, action: Action, run: Playthrough) -> Data:
         moves = run.moves
@@ -155,6 +160,10 @@ class Playground:
                 session.make(move)
             if len(session.moves) == at:
                 notice = "Nothing more happens by itself."
+            elif (
+                action is Action.PLAY and is_repetition(session, at) and session.execution.at_rest()
+            ):
+                notice = "From here on, the nodes only repeat themselves."
         elif action is Action.SEARCH:
             broken = len(session.broken_assumptions)
             result = find_violation(session)
@@ -163,7 +172,7 @@ class Playground:
                 session = self._session(run.header, moves[:at])
                 latest = self._latest
             elif len(session.broken_assumptions) > broken:
-                run = replace(run, header=as_modelled(run.header, session.world, "check"))
+                run = replace(run, header=as_checked(run.header, session.world))
                 session = self._session(run.header, session.moves)
                 latest = self._latest
         # A failed `ctx.require` names an invariant, so it is shown as a violation.
@@ -210,9 +219,7 @@ class Playground:
             if type(defaults.get(name)) is int and not name.endswith(UNITS) and value is not None:
                 most = max(COUNT_MAX, defaults[name])
                 if typed(name, value, int) > most:
-                    raise UsageError(
-                        f"{name} must be at most {most} in the playground, got {value}"
-                    )
+                    raise TooLarge(f"{name} must be at most {most} in the playground, got {value}")
 
     def _session(self, header: Header, moves: Sequence[Move]) -> Session:
         """Return a session in which `moves` have been made.
@@ -229,7 +236,7 @@ class Playground:
         else:
             world = world_of(header)
             if len(world.processes) > NODES_MAX:
-                raise UsageError(
+                raise TooLarge(
                     f"the world must have at most {NODES_MAX} nodes in the playground, got "
                     f"{len(world.processes)}"
                 )
@@ -252,7 +259,7 @@ class Playground:
             "mutants": list(mutants),
             "settings": {key: _as_typed(value) for key, value in settings.items()},
             "title": name,
-            "summary": " ".join((inspect.getdoc(maker) or "").split()),
+            "summary": protocols.paragraphs(maker)[0],
             "model": None,
             "version": self._file.version if self._file else 0,
             "overrides": _overrides(header),
@@ -260,8 +267,22 @@ class Playground:
         }
         if not name.endswith(".py"):
             protocol = protocols.find(name)
-            setup |= {"title": protocol.title, "summary": protocol.summary, "model": protocol.model}
+            setup["title"] = protocol.title
+            # Another world may leave the protocol's model on purpose, and says so itself.
+            if header.world == "main":
+                setup |= {"summary": protocol.summary, "model": protocol.model}
         return setup
+
+
+def error_response(text: str, *, is_about_file: bool) -> str:
+    """Return the response to a request that has failed; see `Playground.call`."""
+    return msgspec.json.encode({"error": text, "is_about_file": is_about_file}).decode()
+
+
+def _with_settings(header: Header, settings: dict[str, Any]) -> Header:
+    """Return a header with those of `settings` that its world has."""
+    known = protocols.settings_of(world_maker(header.protocol, header.world, header.mutant))
+    return replace(header, settings={name: settings[name] for name in settings if name in known})
 
 
 def _overrides(header: Header) -> str:

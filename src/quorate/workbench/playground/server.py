@@ -1,30 +1,33 @@
 """Serves the playground's page and API on the loopback interface."""
 
 import threading
+from collections.abc import Callable
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from quorate._util import local_page
-from quorate.workbench.playground.api import Playground
 from quorate.workbench.playground.links import RUN_MAX_BYTES
 
 STATIC = Path(__file__).with_name("static")
 
 
 class PlaygroundServer(ThreadingHTTPServer):
-    """An HTTP server on 127.0.0.1. Port 0 picks a free one."""
+    """An HTTP server on 127.0.0.1. Port 0 picks a free one.
 
-    def __init__(self, playground: Playground, port: int = 0) -> None:
+    `call` responds to a request of the page, as `Playground.call` does.
+    """
+
+    def __init__(self, call: Callable[[bytes], str], port: int = 0) -> None:
         super().__init__((local_page.HOST, port), _Handler)
         self.url = f"http://{local_page.HOST}:{self.server_port}/"
-        self._playground = playground
+        self._call = call
         self._lock = threading.Lock()
 
     def call(self, request: bytes) -> bytes:
         """Pass a request on to the playground, which handles one at a time."""
         with self._lock:
-            return self._playground.call(request).encode()
+            return self._call(request).encode()
 
 
 class _Handler(BaseHTTPRequestHandler):

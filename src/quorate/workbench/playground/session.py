@@ -74,7 +74,11 @@ class ImpossibleMove(UsageError):
         self.index = index
 
 
-class RunTooLong(UsageError):
+class TooLarge(UsageError):
+    """A run or its world exceeds a limit of the playground."""
+
+
+class RunTooLong(TooLarge):
     """A run already has `MOVES_MAX` moves."""
 
 

@@ -18,7 +18,6 @@ from quorate.kernel import (
     Timeout,
     Trace,
     TraceEvent,
-    World,
 )
 from quorate.kernel.events import core
 from quorate.kernel.formatting import brief
@@ -34,9 +33,8 @@ from quorate.workbench.playground.moves import (
     Pick,
     StartNode,
 )
-from quorate.workbench.playground.session import MOVES_MAX, RunTooLong, Session
-from quorate.workbench.sim.swarm import has_reliable_links
-from quorate.workbench.trace_world import world_of
+from quorate.workbench.playground.session import MOVES_MAX, RunTooLong, Session, TooLarge
+from quorate.workbench.trace_world import as_checked, world_of
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.step_descriptions import Link, arrival_of, handled, role_of
 
@@ -50,27 +48,11 @@ def run_of(trace: Trace, title: str = "") -> Playthrough:
     """
     header = trace.header
     session = _replayed(header, trace)
-    modelled = as_modelled(header, session.world, header.executor)
-    if session.broken_assumptions and modelled != header:
-        header = modelled
+    if session.broken_assumptions and header.executor == "check":
+        header = as_checked(header, session.world)
         session = _replayed(header, trace)
     header = replace(header, executor=EXECUTOR, seed=None, violated=None, loop=None)
     return Playthrough(header, tuple(session.moves), title=title)
-
-
-def as_modelled(header: Header, world: World, executor: str) -> Header:
-    """Return a header without the assumptions of `world` that `executor` does not make.
-
-    The checker keeps to synchrony only in rounds. The simulator gives lossy links to most worlds of
-    the catalogue, whose own networks only keep the checker's search small.
-    """
-    if world.synchronous:
-        is_ignored = executor == "check" and world.network is not Network.ROUNDS
-        return replace(header, synchronous=False) if is_ignored else header
-    is_own = header.protocol.endswith(".py")
-    if executor == "sim" and not is_own and not has_reliable_links(world):
-        return replace(header, network=Network.SET)
-    return header
 
 
 def _replayed(header: Header, trace: Trace) -> Session:
@@ -83,10 +65,9 @@ def _replayed(header: Header, trace: Trace) -> Session:
             session, trace.records, stuck_at if is_stuck and header.executor == "check" else None
         )
     except RunTooLong as error:
-        raise UsageError(
+        raise TooLarge(
             f"a run in the playground must have at most {MOVES_MAX:,} moves, but this trace has "
-            f"{len(trace.records):,} steps, and each lost or duplicated message takes a move too; "
-            "read it with `quorate replay`"
+            f"{len(trace.records):,} steps, and each lost or duplicated message takes a move too"
         ) from error
     return session
 

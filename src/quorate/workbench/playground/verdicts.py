@@ -8,9 +8,9 @@ import msgspec
 
 from quorate.kernel import GlobalState, Kind, Property
 from quorate.kernel.ballot_cycles import repeats
-from quorate.kernel.process import reads_clock, roles_of
-from quorate.workbench.modelcheck.bounded_runs import TIME_ENDS, at_bound, bound_reason, time_ends
-from quorate.workbench.playground.moves import Deliver, Fire, Pick
+from quorate.kernel.process import reads_clock
+from quorate.workbench.bounded_runs import TIME_ENDS, bound_reason, ends_at_bound, time_ends
+from quorate.workbench.playground.moves import Deliver, Drop, Fire, Pick
 from quorate.workbench.playground.session import Session
 
 CYCLE_MAX = 200
@@ -101,12 +101,12 @@ def _judge_stuck(session: Session, prop: Property, how: str) -> tuple[Status, st
     if prop.kind is Kind.EVENTUALLY:
         if time_ends(world):
             return Status.OPEN, f"unknown: {TIME_ENDS}"
-        if is_at_bound := at_bound(world):
-            # The checker asks only about states in which all nodes run, so none may be missing.
-            state = session.execution.monitor.global_state()
-            roles = {role.me: role for node in session.nodes for role in roles_of(node.visible)}
-            if is_at_bound(GlobalState(roles | dict(state.actors), state.emitted)):
-                return Status.OPEN, f"unknown: {bound_reason(world)}"
+        state = session.execution.monitor.global_state()
+        if ends_at_bound(world, state, (node.visible for node in session.nodes)):
+            return Status.OPEN, f"unknown: {bound_reason(world)}"
+        has_lost = session.is_lossy and any(isinstance(move, Drop) for move in session.moves)
+        if has_lost and world.has_reliable_links:
+            return Status.OPEN, "unknown: this world assumes that every message arrives in the end"
     return Status.VIOLATED, how
 
 

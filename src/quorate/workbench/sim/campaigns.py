@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 
 from quorate._platform import shell
-from quorate.kernel import Header, Network, NodeId, Trace, World
+from quorate.kernel import Header, NodeId, Trace, World
 from quorate.kernel.handler_coverage import Noted, forget, noted
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
@@ -27,7 +27,8 @@ CHUNK = 10
 WALKS_MIN, WALKS_MAX = 2, 20
 STEPS_PER_WALK = 300
 """A seed takes one walk for this many steps of its timed run. Both cost about the same time."""
-CATALOGUE_CRASHES = 3
+UNLIMITED_CRASHES = 3
+"""The most crashes in a walk of a world with unlimited faults, unless it declares more."""
 UNDECIDED_MAX = 3
 """A campaign ends once at least this many runs, and over half of them all, were cut off."""
 
@@ -145,18 +146,15 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             The faults, with `fault_settings` applied.
         """
         world = world or self.build()
-        drawn = Faults.swarm(seed, world, self.is_own) if self.swarm else Faults()
+        drawn = Faults.swarm(seed, world) if self.swarm else Faults()
         compatible = compatible_with(self.fault_settings, world.synchronous)
-        if self.is_own and world.network is Network.FIFO:
-            compatible["fifo"] = True
         return drawn.with_settings(compatible | self.fault_settings)
 
     def allowance(self, world: World) -> Allowance:
         """Choose the faults of walks.
 
-        As in timed runs, a user's world gets only the crashes that it declares. The catalogue's
-        protocols tolerate late messages from a node to itself, and any number of crashes, except
-        for those on reliable FIFO links, which are built for a given number of failures.
+        As in timed runs, a world gets only the crashes that it allows. The catalogue's protocols
+        also tolerate late messages from a node to itself.
 
         Args:
             world: The result of `build`.
@@ -164,22 +162,16 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         Returns:
             The faults that a walk may cause besides those of the network.
         """
-        if self.is_own:
-            return Allowance(world.crashes)
-        least = 0 if world.network is Network.FIFO else CATALOGUE_CRASHES
-        return Allowance(max(world.crashes, least), delays_local=True)
+        least = UNLIMITED_CRASHES if world.unlimited_faults and not world.has_reliable_links else 0
+        return Allowance(max(world.crashes, least), delays_local=not self.is_own)
 
     @property
     def is_own(self) -> bool:
-        """Whether the protocol is a user's file.
-
-        Such a world gets only the faults that the checker explores. In the catalogue, a world's
-        limits are for the checker alone.
-        """
+        """Whether the protocol is a user's file."""
         return self.protocol.endswith(".py")
 
     def run(self, seed: int, world: World, header: Header | None = None) -> SimulationResult:
-        """Run one seed: in virtual time, and then, if all properties hold, its walks.
+        """Run one seed: in virtual time, and then, if it violates nothing, its walks.
 
         Args:
             seed: The seed.
@@ -227,7 +219,7 @@ def followed_by_walks(
 
     If no walk violates a property, the result is the timed run.
     """
-    if timed.verdict != "holds" or not has_walks(task, world):
+    if timed.violated or timed.bounded or not has_walks(task, world):
         return timed
     count = min(max(timed.steps // STEPS_PER_WALK, WALKS_MIN), WALKS_MAX)
     count = WALKS_MAX if task.waves else count
@@ -246,6 +238,7 @@ def followed_by_walks(
                 trace_hash=trace and trace.hash(),
                 trace=trace,
                 walks=number + 1,
+                undecided=(),
             )
     return msgspec.structs.replace(timed, walks=count)
 
@@ -267,6 +260,8 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
         cpu_seconds: The processor time of all processes.
         noted: What the runs exercised, from which warnings about unused handlers are derived.
         killed: Whether it was interrupted because the executor lost a process.
+        undecided: The names of the `eventually` properties that a bound of the world has left
+            unknown in some run.
     """
 
     asked: int
@@ -281,6 +276,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
     cpu_seconds: float
     noted: frozenset[Noted] = frozenset()
     killed: bool = False
+    undecided: tuple[str, ...] = ()
 
     @property
     def interrupted(self) -> bool:
@@ -404,4 +400,5 @@ def campaign(
         cpu_seconds=cpu_seconds,
         noted=frozenset(noted),
         killed=killed,
+        undecided=tuple(sorted({name for run in runs for name in run.undecided})),
     )

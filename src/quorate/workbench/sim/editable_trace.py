@@ -4,7 +4,7 @@ When a step is dropped, the steps that depend on it change or become impossible.
 still be performed: an arrival brings what its cause sends now, and impossible entries are skipped.
 """
 
-from collections import Counter, defaultdict, deque
+from collections import Counter
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
@@ -108,19 +108,6 @@ class CausalRun:
         for ref, envelope in refs_of(entry.number, node, step.left).items():
             self.refs[ref] = envelope
             self._latest[ref[1:4]] = envelope
-
-    def is_fifo(self) -> bool:
-        """Return whether each link delivered its messages in order, and skipped none."""
-        sent: dict[tuple[NodeId, NodeId], deque[Envelope]] = defaultdict(deque)
-        for step in self.steps:
-            envelope = arrival_of(handled(step.event), step.node)
-            if envelope is not None:
-                queue = sent[envelope[:2]]
-                if not queue or queue.popleft() != envelope:
-                    return False
-            for envelope in refs_of(0, step.node, step.left).values():
-                sent[envelope[:2]].append(envelope)
-        return True
 
     def _adapted_event(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
         """Return the event of an entry, adapted to the current state; None if it is impossible."""

@@ -36,7 +36,7 @@ from quorate.kernel.events import At, For
 from quorate.kernel.node_state import LEAVING, forces, until_send
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX, address, roles_of, unwrapped
 from quorate.workbench.adversary.strategy import is_faithful
-from quorate.workbench.lint.introspection import error_location, has_user_roles
+from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.round_trips import round_trips
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
@@ -76,7 +76,8 @@ class Simulation:
 
     def __init__(self, world: World, seed: int, faults: Faults, tracing: bool = False) -> None:
         self.faults = faults
-        declared = world.network is Network.FIFO and has_user_roles(world)
+        self._network = world.network
+        declared = world.network in (Network.FIFO, Network.ROUNDS)
         self.fifo = declared if faults.fifo is None else faults.fifo
         self.queue = EventQueue()
         self.deliveries = 0
@@ -149,7 +150,7 @@ class Simulation:
 
     def start(self) -> None:
         """Start every node, and schedule the faults."""
-        self.nemesis.plan_stops()
+        self.nemesis.plan()
         for node in self.nodes:
             self._step(node, Start())
         self.monitor.check_all()
@@ -190,7 +191,10 @@ class Simulation:
             if node.up:
                 self.deliveries += 1
                 self.take(node, what)
+            elif self.faults.waits_for_restart and not (node.gone or node.loses_next):
+                node.backlog.append(entry)
             else:
+                node.loses_next = False
                 self.lost += 1
                 self._lost_to_stopped += node.gone
                 self.recorder.lose(node.me, what)
@@ -451,6 +455,8 @@ class Simulation:
             if kind == DELIVER:
                 self.recorder.lose(node.me, what)
         node.forget()
+        if self.faults.waits_for_restart and during is None and self._network is not Network.SET:
+            node.loses_next = self._disk_draw.random() < 0.5
 
         if node.gone:
             self.monitor.unsettled.discard(node.me)
@@ -487,4 +493,8 @@ class Simulation:
             node.up = True
             node.awake = True
             self.monitor.due = True  # the state may be new even if this step changes nothing
+            missed = node.backlog
+            node.backlog = []
             self.take(node, Start(recovered=True))
+            for entry in missed:
+                self.dispatch(entry)

@@ -8,6 +8,7 @@ import msgspec
 from quorate.kernel import Choose, NodeId, Property, Record, SetTimer, Start, Timeout, Timer, World
 from quorate.kernel.events import core
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.bounded_runs import ends_at_bound
 from quorate.workbench.sim.editable_trace import CausalRun, Ref
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.event_queue import DELIVER
@@ -27,10 +28,8 @@ FAULTS = Faults()
 STEPS_MAX = 100_000
 
 
-def comes_to_hold(
-    world: World, performed: CausalRun, lost: Lost, prop: Property
-) -> tuple[bool, int]:
-    """Return whether an Eventually property comes to hold permanently after the faults end.
+def may_hold(world: World, performed: CausalRun, lost: Lost, prop: Property) -> tuple[bool, int]:
+    """Return whether an Eventually property comes to hold permanently, or a bound ends the run.
 
     The run `performed` is continued: nodes that are down or have not started are started, timers
     keep running, and pending messages arrive, except for the nodes and messages in `lost`. The
@@ -42,6 +41,9 @@ def comes_to_hold(
         return None if prop.holds_in(simulation.monitor.global_state()) else prop.name
 
     waiting = settle(simulation, unmet, 0, FAULTS.heal_ms * 1000, STEPS_MAX)
+    processes = (node.visible for node in simulation.nodes)
+    if waiting and ends_at_bound(world, simulation.monitor.global_state(), processes):
+        return True, simulation.steps
     return waiting is None and simulation.steps < STEPS_MAX, simulation.steps
 
 

@@ -37,8 +37,8 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         drop: The probability that a message is dropped.
         duplicate: The probability that a message arrives twice.
         fifo: Whether each link delivers in the order of sending, as TCP does. Messages on
-            different links still overtake each other. With None, links keep the order only if the
-            world contains your own actors and declares a FIFO network.
+            different links still overtake each other. With None, links keep the order if the
+            world's network does.
         timing: What nodes may assume about message delays.
         delay_us: The range of the usual delay of a message.
         gst_ms: The global stabilisation time, for the timing "partial".
@@ -69,6 +69,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         mid_step: The probability that a crash interrupts a step of the node, instead of happening
             between two steps.
         down_ms: How long a crashed node is down.
+        waits_for_restart: Whether a message to a node that is down arrives after the restart,
+            instead of being lost. As in the checker, a crash may still lose the one message that
+            the node has just taken from a link that does not duplicate.
         stop_rate: How often a node stops, which means that it crashes and never restarts.
         stop_points: How many nodes stop permanently at one of their first `stop_within` steps.
         stop_within: The number of steps within which the stops of `stop_points` happen.
@@ -122,6 +125,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     crash_again: bool = True
     mid_step: float = 0.3
     down_ms: tuple[int, int] = (50, 2_000)
+    waits_for_restart: bool = False
     stop_rate: float = 0.0
     stop_points: int = 0
     stop_within: int = 12
@@ -191,7 +195,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
 
     @classmethod
     def swarm(
-        cls, seed: int, world: World | None = None, as_declared: bool = False, **fixed: Any
+        cls, seed: int, world: World | None = None, as_declared: bool = True, **fixed: Any
     ) -> Faults:
         """Draw the faults for a seed, so that every run tests a different mix.
 
@@ -199,8 +203,8 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             seed: The seed of the random choices. The same seed gives the same faults.
             world: The world to be run. If it is synchronous, the only faults are that nodes stop or
                 restart.
-            as_declared: Whether to limit network faults and crashes to those that `world` declares,
-                which are the ones that the model checker explores.
+            as_declared: Whether to draw only the faults that `world` allows. With False, links lose
+                messages and nodes crash, whatever its `network`, `crashes` and `delivers` say.
             **fixed: Values for the settings that must not be drawn at random.
 
         Returns:

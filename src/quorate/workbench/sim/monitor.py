@@ -249,11 +249,14 @@ class Monitor:
         state = self.global_state()
         if state == self._settled:
             return None
-        unmet = next(
-            (p.name for p in self._eventually if self.unsettled or not p.holds_in(state)), None
-        )
+        unmet = next(iter(self.all_unmet_eventually()), None)
         self._settled = state if unmet is None else None
         return unmet
+
+    def all_unmet_eventually(self) -> tuple[str, ...]:
+        """Return the names of all Eventually properties that are false now."""
+        state = self.global_state()
+        return tuple(p.name for p in self._eventually if self.unsettled or not p.holds_in(state))
 
     def check_at_rest(self) -> None:
         """Check the AtRest properties. Call this only when nothing more can happen."""

@@ -41,21 +41,30 @@ class Nemesis:
         for node in self._draw.sample(candidates, min(self._faults.slow_nodes, len(candidates))):
             node.lag_us = self._draw.randint(*self._faults.lag_us)
 
-    def plan_stops(self) -> None:
-        """Choose the nodes that will stop permanently, and the step at which each will stop."""
+    def plan(self) -> None:
+        """Choose the faults that may hit a node in its first step."""
         nodes = self._simulation.nodes
         for node in self._draw.sample(nodes, min(self._faults.stop_points, len(nodes))):
             node.steps_to_crash = self._draw.randint(1, self._faults.stop_within)
             node.will_stop = True
+        # If no message is lost, only a crash can keep some of the first ones from arriving.
+        if self._faults.waits_for_restart:
+            self._plan_crashes(earliest=1)
 
-    def start(self) -> None:
-        """Put the first fault of each kind in the queue."""
+    def _plan_crashes(self, earliest: int) -> None:
         nodes = self._simulation.nodes
         candidates = [node for node in nodes if node.may_fail and not node.steps_to_crash]
         for node in self._draw.sample(candidates, min(self._faults.crash_points, len(candidates))):
-            node.steps_to_crash = self._draw.randint(0, self._faults.crash_within)
+            node.steps_to_crash = self._draw.randint(
+                earliest, max(self._faults.crash_within, earliest)
+            )
             if not node.steps_to_crash:  # the node has already taken its first step
                 self._crash_as_planned(node)
+
+    def start(self) -> None:
+        """Put the first fault of each kind in the queue."""
+        if not self._faults.waits_for_restart:
+            self._plan_crashes(earliest=0)
         self._repeat(self._faults.crash_rate, self._crash)
         self._repeat(self._faults.stop_rate, self._stop)
         self._repeat(self._faults.disk_full_rate, self._fill_disk)

@@ -38,6 +38,7 @@ class SimNode(NodeState):
         "index",
         "lag_us",
         "local",
+        "loses_next",
         "may_fail",
         "me",
         "plain",
@@ -73,6 +74,7 @@ class SimNode(NodeState):
         self.disk_full = False
         self.disk_error = False  # whether the next forced write fails
         self.incarnation = 0
+        self.loses_next = False  # whether its crash loses a message that would otherwise wait
 
     def log_nothing(self) -> None:
         """Stop computing the disk writes of each step, to speed up a node that never crashes."""
@@ -98,7 +100,7 @@ class SimNode(NodeState):
         self.crashing = False  # whether the node crashes as soon as its writes are on disk
         self.queued_timers: dict[Armed, Due] = {}  # each timer's entry in the queue
         self.local: deque[Event] = deque()  # messages to itself, which come first
-        self.backlog: list[tuple[Any, ...]] = []  # entries that came while it was paused
+        self.backlog: list[tuple[Any, ...]] = []  # entries that came while it was paused or down
         self.held_until = 0  # sends and outputs wait until then for a forced write
         self.unheard = 0  # how many steps have sends and outputs that have not left yet
         self.durable_us: deque[int] = deque()  # when each forced write under way will be on disk

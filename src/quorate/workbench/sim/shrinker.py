@@ -15,8 +15,8 @@ Eventually   After the remaining steps, faults cease. The world goes on under a 
              In the end, lost messages arrive there too, if the failure allows it.
 Synchronous  No step is dropped. In that model no message is late, so a run with fewer steps might
              not be possible.
-FIFO         If the links of a user's FIFO world skipped no message in the original run, they skip
-             none in the result, which the world would otherwise not allow.
+Links        If the original run had only the faults of links that its world allows, so has the
+             result. Likewise, a run that is stuck only at a bound of the world does not count.
 Source       Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, IEEE TSE
              28(2) 2002; Scott et al., Minimizing Faulty Executions, NSDI 2016
 """
@@ -28,11 +28,9 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import At, Crash, Kind, Network, Property, Record, Trace, World
+from quorate.kernel import At, Crash, Kind, Property, Record, Trace, World
 from quorate.protocols import settings_of
-from quorate.workbench.adversary import with_adversaries
-from quorate.workbench.lint.introspection import has_user_roles
-from quorate.workbench.mutants import build_world, world_maker
+from quorate.workbench.mutants import world_maker
 from quorate.workbench.sim.editable_trace import (
     CausalEntry,
     CausalRun,
@@ -43,9 +41,11 @@ from quorate.workbench.sim.editable_trace import (
     recorded,
     violation_kind,
 )
-from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, fair_suffix
+from quorate.workbench.sim.fair_suffix import Lost, fair_suffix, may_hold
+from quorate.workbench.sim.link_rules import keeps_to_links, lost_in
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.trace_executor import Impossible
+from quorate.workbench.trace_world import as_checked, world_of
 from quorate.workbench.traces.step_descriptions import handled
 
 Build = Callable[[Mapping[str, Any]], World]
@@ -99,9 +99,7 @@ def shrink(trace: Trace, progress: Progress | None = None, steps_max: int = 0) -
     }
 
     def build(changed: Mapping[str, Any]) -> World:
-        settings = {**header.settings, **changed}
-        world = build_world(header.protocol, header.world, settings, header.mutant)
-        return with_adversaries(world, header.adversaries)
+        return world_of(msgspec.structs.replace(header, settings={**header.settings, **changed}))
 
     return shrink_in(build, trace, numbers, progress, steps_max)
 
@@ -167,7 +165,7 @@ class _Search:
         self._is_shrinking = False  # the whole trace is tried regardless of `steps_max`
         self._best: CausalRun
         self._lost = Lost()
-        self._fifo = False
+        self._keeps_to_links = False
         self._is_minimal = False
 
     def run(self) -> Shrunk:
@@ -176,17 +174,9 @@ class _Search:
         except Impossible as problem:
             raise UsageError(f"cannot replay the trace: {problem}") from None
 
-        arrived = {entry.cause for entry in entries}
         whole = perform(self._world, entries, self._name)
-        is_own = has_user_roles(self._world) or self._trace.header.protocol.endswith(".py")
-        self._fifo = is_own and self._world.network is Network.FIFO and whole.is_fifo()
-        processes = whole.execution.processes.values()
-        self._lost = Lost(
-            frozenset(ref for ref in whole.refs if ref not in arrived),
-            frozenset(
-                process.initial.me for process in processes if process.started and not process.up
-            ),
-        )
+        self._lost = lost_in(self._world, self._trace, whole)
+        self._keeps_to_links = self._is_allowed(whole, self._world)
 
         if not self._try_whole_trace(entries):
             raise UsageError(f"cannot reproduce the violation of {self._name} from the trace")
@@ -223,6 +213,8 @@ class _Search:
             records += _with_continued_times(records, tail, self._timed)
 
         header = self._trace.header
+        if header.executor == "check":  # the new header no longer says so
+            header = as_checked(header, self._world)
         named = msgspec.structs.replace(
             header,
             executor="shrink",
@@ -265,7 +257,9 @@ class _Search:
         changed = changed or self._changed
         performed = perform(world, tuple(entries), self._name)
         self._steps += len(performed.entries)
-        if (self._fifo and not performed.is_fifo()) or not self._fails(performed, world):
+        if self._keeps_to_links and not self._is_allowed(performed, world):
+            return False
+        if not self._fails(performed, world):
             return False
 
         self._best = performed
@@ -289,12 +283,16 @@ class _Search:
             self._best = max(found, key=lambda performed: len(performed.entries))
         return bool(found)
 
+    def _is_allowed(self, performed: CausalRun, world: World) -> bool:
+        # Only an Eventually property depends on which messages never arrive.
+        return keeps_to_links(
+            world, performed, self._lost if self._kind is Kind.EVENTUALLY else None
+        )
+
     def _fails(self, performed: CausalRun, world: World) -> bool:
         execution = performed.execution
         if self._kind is Kind.EVENTUALLY:
-            holds, steps = comes_to_hold(
-                world, performed, self._lost, self._eventually_property(world)
-            )
+            holds, steps = may_hold(world, performed, self._lost, self._eventually_property(world))
             self._steps += steps
             return not holds
         if self._kind is Kind.AT_REST and execution.at_rest():

@@ -5,6 +5,7 @@ import msgspec
 from quorate.kernel import Header, Trace, World
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.bounded_runs import ends_at_bound
 from quorate.workbench.garbage_collection import gc_disabled
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_schedule import Act, conduct
@@ -30,6 +31,8 @@ class SimulationResult(msgspec.Struct, frozen=True, kw_only=True):
         walks: How many walks were taken after the run in virtual time. A walk is a short run that
             ignores time. If the last walk violates a property, the other attributes describe that
             walk.
+        undecided: The names of the `eventually` properties that are unknown, because one of the
+            world's `bounds` has ended the run before they came to hold.
     """
 
     seed: int
@@ -42,11 +45,14 @@ class SimulationResult(msgspec.Struct, frozen=True, kw_only=True):
     trace_hash: str | None = None
     trace: Trace | None = None
     walks: int = 0
+    undecided: tuple[str, ...] = ()
 
     @property
     def verdict(self) -> str:
-        """How the run ended: "holds", "violated", or "unknown" if the run was cut off."""
-        return "violated" if self.violated else "unknown" if self.bounded else "holds"
+        """How the run ended: "holds", "violated", or "unknown" if a limit or a bound ended it."""
+        if self.violated:
+            return "violated"
+        return "unknown" if self.bounded or self.undecided else "holds"
 
 
 def simulate(
@@ -87,7 +93,7 @@ def simulate(
         simulation = Simulation(world, seed, faults, tracing=header is not None)
         simulation.steps_max = steps_max
         try:
-            broken = _run(simulation, faults, steps_max, acts)
+            broken, undecided = _run(world, simulation, steps_max, acts)
             trace = None
             if header is not None and simulation.recorder.enabled:
                 named = msgspec.structs.replace(
@@ -109,6 +115,7 @@ def simulate(
                 virtual_ms=simulation.now_us // 1000,
                 trace_hash=trace.hash() if trace else None,
                 trace=trace,
+                undecided=() if unknown or broken else undecided,
             )
         except BaseException as error:  # such as the interruption of a handler that hangs
             error.add_note(f"in step {simulation.steps} of seed {seed}")
@@ -120,10 +127,12 @@ def simulate(
 
 
 def _run(
-    simulation: Simulation, faults: Faults, steps_max: int, acts: tuple[Act, ...]
-) -> str | None:
-    """Run both phases. Returns the name of a violated property, if any."""
+    world: World, simulation: Simulation, steps_max: int, acts: tuple[Act, ...]
+) -> tuple[str | None, tuple[str, ...]]:
+    """Run both phases. Returns any violated property, and those that a bound leaves open."""
+    faults = simulation.faults
     monitor = simulation.monitor
+    undecided: tuple[str, ...] = ()
     simulation.start()
     conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
     broken = monitor.violated
@@ -138,6 +147,10 @@ def _run(
             waiting = settle(
                 simulation, monitor.unmet_eventually, until_us, faults.heal_ms * 1000, steps_max
             )
+            processes = (node.visible for node in simulation.nodes)
+            if waiting and ends_at_bound(world, monitor.global_state(), processes):
+                undecided = monitor.all_unmet_eventually()
+                waiting = None
             broken = monitor.violated or waiting
 
     if broken is None and simulation.at_rest():
@@ -147,4 +160,4 @@ def _run(
     monitor.check_sometimes()
     for node in simulation.nodes:
         hash(node.actor)  # raises UsageError if a field holds a list, as the checker does
-    return broken
+    return broken, undecided

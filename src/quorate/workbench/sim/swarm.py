@@ -21,7 +21,6 @@ CRASHES = (
     "crash_rate", "stop_rate", "disk_full_rate", "disk_error_rate", "torn", "bit_rot", "misdirected"
 )  # fmt: skip
 """Faults that can take a node down, or damage its disk, any number of times."""
-LOSSLESS = (Network.MULTISET, Network.FIFO, Network.ROUNDS)
 GROUPS = (
     ("drop", "duplicate"),
     ("delay",),
@@ -43,10 +42,12 @@ def draw_settings(
 ) -> dict[str, Any]:
     """Return the settings of `Faults` for a seed. `Faults.swarm` describes the arguments."""
     draw = random.Random(f"{seed}/swarm")
+    is_limited = world is not None and as_declared and not world.unlimited_faults
     if world is not None and world.synchronous:
-        return _draw_synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
-    if world is not None and has_reliable_links(world, as_declared=as_declared):
-        return _draw_reliable(draw, world) | fixed
+        synchronous = _draw_synchronous(draw, world, is_limited)
+        return synchronous | compatible_with(fixed, True) | fixed
+    if world is not None and as_declared and world.has_reliable_links:
+        return _draw_reliable(draw, world) | compatible_with(fixed) | fixed
 
     def maybe(most: float) -> float:
         return most * draw.random() ** 2 if draw.random() < 0.7 else 0.0
@@ -78,22 +79,10 @@ def draw_settings(
         drawn["link_buffer"] = draw.choice((0, 0, 4, 16))
         drawn["link_full"] = WhenFull.DROP  # blocking can last forever
     drawn |= _draw_node_faults(draw, maybe)
-    if world is not None and as_declared:
+    if world is not None and is_limited:
         drawn |= _draw_lossy(draw, world)
 
     return _without_some_groups(draw, drawn) | compatible_with(fixed) | fixed
-
-
-def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
-    """Return whether the properties of a world assume that no message is lost.
-
-    In the catalogue, a lossless network only keeps the checker's search small, unless the
-    world promises progress in a model without any failures.
-    """
-    if as_declared:
-        return world.delivers or world.network in LOSSLESS
-    has_no_failures = world.network is Network.MULTISET and world.crashable == frozenset()
-    return has_no_failures and any(prop.kind is Kind.EVENTUALLY for prop in world.properties)
 
 
 def _draw_node_faults(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
@@ -116,6 +105,8 @@ def _draw_crashes(draw: random.Random, world: World) -> dict[str, Any]:
     If the world has an AtRest property, the crashes are permanent in half of the seeds.
     """
     points = draw.randint(0, world.crashes)
+    if world.has_reliable_links:  # crashes are the only faults, so most seeds have all of them
+        points = max(points, draw.choice((0, world.crashes)))
     if any(prop.kind is Kind.AT_REST for prop in world.properties) and draw.random() < 0.5:
         within = draw.choice((1, 4))
         mid_step = draw.choice((0.0, 1.0))
@@ -127,7 +118,12 @@ def _draw_crashes(draw: random.Random, world: World) -> dict[str, Any]:
 def _draw_lossy(draw: random.Random, world: World) -> dict[str, Any]:
     """Draw settings for lossy links, and for at most as many crashes as the world allows."""
     often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("drop", "duplicate")}
-    return often | dict.fromkeys(CRASHES, 0) | _draw_crashes(draw, world)
+    return often | dict.fromkeys(CRASHES, 0) | _draw_crashes(draw, world) | _clock_errors(world)
+
+
+def _clock_errors(world: World) -> dict[str, Any]:
+    """Return the settings that keep clocks as exact as the world declares them, if it does."""
+    return {} if world.clocks is None else {"drift_ppm": world.clocks.drift_ppm, "skew_ms": 0}
 
 
 def _draw_reliable(draw: random.Random, world: World) -> dict[str, Any]:
@@ -135,22 +131,26 @@ def _draw_reliable(draw: random.Random, world: World) -> dict[str, Any]:
     least, most = draw.choice(((500, 2_000), (500, 50_000), (500, 2_000_000)))
     crashes = _draw_crashes(draw, world)
     drawn = {
-        "crash_within": draw.choice((4, 12)),
+        "crash_within": draw.choice((1, 4, 12)),
         "mid_step": draw.random(),
         "down_ms": draw.choice(((1, 60), (50, 2_000))),
+        "waits_for_restart": True,
     } | crashes
 
     if world.network is Network.ROUNDS:
         return drawn | {"delay_us": (500, 500), "timing": Timing.SYNCHRONOUS, "strobe_ms": 2}
-    if world.network is Network.FIFO:
-        drawn["fifo"] = True
-    return drawn | {
+    drawn |= _clock_errors(world) | {
         "delay_us": (least, most),
         "duplicate": draw.choice((0.0, 0.3)) if world.network is Network.SET else 0.0,
         "slow_nodes": draw.choice((0, 1, 2)),
         "lag_us": (1_000, 50_000),
         "disk_us": draw.choice((0, 200, 50_000)),
+        # For a while, a very late message has the same effect as a lost one.
+        "delay": draw.choice((0.0, 0.1, 0.3, 0.5)),
+        "extra_delay_us": draw.choice((200_000, 2_000_000, 20_000_000)),
     }
+    # A crash undoes all steps that wait for a slow disk, and so loses all of their messages.
+    return drawn | {"disk_us": 0} if world.crashes else drawn
 
 
 def _without_some_groups(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
@@ -164,19 +164,20 @@ def _without_some_groups(draw: random.Random, drawn: dict[str, Any]) -> dict[str
     return {name: value for name, value in drawn.items() if name not in gone}
 
 
-def _draw_synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
+def _draw_synchronous(draw: random.Random, world: World, is_limited: bool) -> dict[str, Any]:
     """Draw the settings for a synchronous world, in which nodes may stop.
 
-    If `returning` is true, nodes crash and restart instead in half of the seeds.
+    If the world's nodes return, they crash and restart instead in half of the seeds. `is_limited`
+    says whether there may only be as many crashes as the world declares.
     """
-    drawn = {
+    drawn: dict[str, Any] = {
         "timing": Timing.SYNCHRONOUS,
         "delay_us": draw.choice(((500, 2_000), (1_000, 1_000), (0, 90_000), (50_000, 90_000))),
         "disk_us": draw.choice((0, 200, 5_000)),
         "stop_points": draw.choice((0, 1, 1, 2, 2, 3)),
         "survivable": False,
     }
-    if returning and draw.random() < 0.5:
+    if world.returning and draw.random() < 0.5:
         drawn |= {
             "stop_points": 0,
             "crash_points": draw.randint(1, 5),
@@ -184,4 +185,8 @@ def _draw_synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
             "mid_step": draw.random(),
             "down_ms": draw.choice(((1, 60), (50, 2_000), (1, 6_000))),
         }
+    if is_limited:
+        for name in ("stop_points", "crash_points"):
+            drawn[name] = min(drawn.get(name, 0), world.crashes)
+        drawn["crash_again"] = False
     return drawn

@@ -249,6 +249,7 @@ PROTOCOL = Protocol(
     ),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "shipped": shipped, "shipped_small": shipped_small},
+    simulated=("main", "shipped"),
     cost=cost,
     failure_free={"clients": 1, "operations": 1},
 )

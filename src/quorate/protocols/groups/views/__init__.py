@@ -158,6 +158,7 @@ PROTOCOL = Protocol(
     roles=(Talker,),
     properties=PROPERTIES,
     worlds={**worlds(Talker, PROPERTIES), "main": world, "small": small},
+    simulated=("main", "equal"),
     cost=cost,
     failure_free={"messages": 1, "speakers": 1, "crashing": 0, "beats": False, "views": 1},
 )

@@ -178,6 +178,7 @@ PROTOCOL = Protocol(
     roles=(Replica, Session),
     properties=PROPERTIES,
     worlds={"main": world, "small": small, "equal": equal, "rooms": rooms},
+    simulated=("main", "equal", "rooms"),
     cost=cost,
     failure_free={"tasks": "w"},
 )

@@ -18,8 +18,8 @@ import msgspec
 import numpy as np
 
 from quorate.kernel import Header, Property, Trace
+from quorate.workbench.bounded_runs import at_bound, bound_reason
 from quorate.workbench.lint.predicate_dependencies import ActorsRead
-from quorate.workbench.modelcheck.bounded_runs import at_bound, bound_reason
 from quorate.workbench.modelcheck.counterexample import records_of_path, with_losses
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding

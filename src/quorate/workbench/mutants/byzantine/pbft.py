@@ -328,7 +328,7 @@ class BelievesOldVersions(Reading, frozen=True):
         return True
 
 
-@mutants.mutant(breaks="every request has its result", world=isolation)
+@mutants.mutant(breaks="every request has its result", world=isolation, unlimited_faults=False)
 class DoesNotForwardDecisions(TrustingReplica):
     """Replicas do not forward decisions, although clients need a quorum of replies."""
 
@@ -336,7 +336,7 @@ class DoesNotForwardDecisions(TrustingReplica):
         pass
 
 
-@mutants.mutant(breaks="replica agreement", world=isolation)
+@mutants.mutant(breaks="replica agreement", world=isolation, unlimited_faults=False)
 class BelievesOneForwardedDecision(Decisions, frozen=True):
     """A replica executes a batch that a single other one reports as committed."""
 
@@ -382,7 +382,9 @@ class MarginOmitsSkewBetweenBackups(Clock, frozen=True):
         return self.lag_ms + self.skew_ms
 
 
-@mutants.mutant(breaks="a primary that stops the time is suspected", world=ignored_ticks)
+@mutants.mutant(
+    breaks="a primary that stops the time is suspected", world=ignored_ticks, unlimited_faults=False
+)
 class BackupsRequestNoTicks(TickRequester):
     """Backups leave it to the primary to notice that a lease is due."""
 
@@ -391,7 +393,7 @@ class BackupsRequestNoTicks(TickRequester):
             Replica.on_tick(self, ctx, src, m)
 
 
-@mutants.mutant(breaks="no request starves", world=ignored_ticks)
+@mutants.mutant(breaks="no request starves", world=ignored_ticks, unlimited_faults=False)
 class AnyRequestRestartsTimer(Pending, frozen=True):
     """Any request that is executed restarts the timeout, however long another has waited."""
 
@@ -399,7 +401,9 @@ class AnyRequestRestartsTimer(Pending, frozen=True):
         return False
 
 
-@mutants.mutant(breaks="no request is overtaken for long", world=starved_request)
+@mutants.mutant(
+    breaks="no request is overtaken for long", world=starved_request, unlimited_faults=False
+)
 class LetsClientRequestsStarve(Pending, frozen=True):
     """A backup lets a client's request be overtaken indefinitely, as long as no tick waits."""
 
@@ -415,7 +419,9 @@ class StartsTimerForUnsignedRequest(FrozenBackup):
         return True
 
 
-@mutants.mutant(breaks="no queue is endless", world=queueing, late_ms=CLOCK.queue_ms + 1)
+@mutants.mutant(
+    breaks="no queue is endless", world=queueing, unlimited_faults=False, late_ms=CLOCK.queue_ms + 1
+)
 class AllowsUnboundedQueueing(Clock, frozen=True):
     """A request may wait indefinitely behind other requests that are at least as old."""
 
@@ -424,7 +430,9 @@ class AllowsUnboundedQueueing(Clock, frozen=True):
         return 1 << 62
 
 
-@mutants.mutant(breaks="serving a queue in order is progress", world=queueing)
+@mutants.mutant(
+    breaks="serving a queue in order is progress", world=queueing, unlimited_faults=False
+)
 class SuspectsPrimaryForQueueing(Pending, frozen=True):
     """A backup counts a long wait against the primary, although nothing was overtaken."""
 
@@ -479,7 +487,11 @@ class RestoresUncertifiedCheckpoint(Hosted):
         return self.state.seq < checkpoint[0] and bool(self.holders(checkpoint))
 
 
-@mutants.mutant(breaks="each batch finds the state before it", world=superseded_checkpoint)
+@mutants.mutant(
+    breaks="each batch finds the state before it",
+    world=superseded_checkpoint,
+    unlimited_faults=False,
+)
 class ExecutesWhileRestoring(Host, frozen=True):
     """A replica gives its host the next batch before the host has the state."""
 
@@ -487,7 +499,11 @@ class ExecutesWhileRestoring(Host, frozen=True):
         return self.running is None
 
 
-@mutants.mutant(breaks="each batch finds the state before it", world=superseded_checkpoint)
+@mutants.mutant(
+    breaks="each batch finds the state before it",
+    world=superseded_checkpoint,
+    unlimited_faults=False,
+)
 class ResumesAfterOutdatedRestore(Host, frozen=True):
     """A replica resumes execution although its host has restored an outdated checkpoint."""
 
@@ -503,7 +519,11 @@ class CountsUnfetchedCheckpoint(Hosted):
         return True
 
 
-@mutants.mutant(breaks="a replica keeps its view while it restores", world=superseded_checkpoint)
+@mutants.mutant(
+    breaks="a replica keeps its view while it restores",
+    world=superseded_checkpoint,
+    unlimited_faults=False,
+)
 class SuspectsPrimaryWhileRestoring(Hosted):
     """A replica suspects the primary while it is waiting for its own host."""
 
@@ -519,7 +539,9 @@ class ResendsWithoutLimit(Hosted):
         return True
 
 
-@mutants.mutant(breaks="each read finds the state of the last batch", world=early_read)
+@mutants.mutant(
+    breaks="each read finds the state of the last batch", world=early_read, unlimited_faults=False
+)
 class ReadsWhileRestoring(Hosted):
     """A replica gives its host a read before the host has the state."""
 

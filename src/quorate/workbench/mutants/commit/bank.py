@@ -9,7 +9,12 @@ from quorate.protocols.commit.bank import AMOUNT, Account, Coordinator, Drawer, 
 from quorate.workbench import mutants
 
 mutant = partial(
-    mutants.mutant, world=bank.world, crashes=1, inquires=False, at_large={"inquires": True}
+    mutants.mutant,
+    world=bank.world,
+    crashes=1,
+    inquires=False,
+    unlimited_faults=False,
+    at_large={"inquires": True},
 )
 
 

@@ -1,5 +1,7 @@
 """Mutants of Gray and Lamport's two-phase commit."""
 
+from functools import partial
+
 from quorate.kernel import Context, NodeId
 from quorate.properties.commit import Outcome
 from quorate.protocols.commit import gray_lamport_commit
@@ -13,15 +15,18 @@ from quorate.protocols.commit.gray_lamport_commit import (
 )
 from quorate.workbench.mutants import mutant
 
+# The small world does not repeat its inquiries, so it needs every message to arrive.
+small = partial(mutant, unlimited_faults=False)
 
-@mutant(breaks="AC2 stability")
+
+@small(breaks="AC2 stability")
 class CoordinatorForgetsDecision(Coordinator):
     """The coordinator's decision does not survive a crash."""
 
     outcome: Outcome | None = None
 
 
-@mutant(breaks="AC3 unanimity")
+@small(breaks="AC3 unanimity")
 class PresumesCommit(Coordinator):
     """A restarted coordinator without a decision commits."""
 
@@ -31,7 +36,7 @@ class PresumesCommit(Coordinator):
         Coordinator.on_start(self, ctx, recovered)
 
 
-@mutant(breaks="AC3 unanimity")
+@small(breaks="AC3 unanimity")
 class CommitsWithoutAllVotes(Coordinator):
     """The coordinator commits as soon as one participant is prepared."""
 
@@ -41,7 +46,7 @@ class CommitsWithoutAllVotes(Coordinator):
             ctx.set_timer("commit", AT_ONCE)
 
 
-@mutant(breaks="AC3 unanimity")
+@small(breaks="AC3 unanimity")
 class CountsDuplicateVotes(Coordinator):
     """The coordinator counts Prepared messages, not participants."""
 
@@ -55,7 +60,7 @@ class CountsDuplicateVotes(Coordinator):
                 ctx.set_timer("commit", AT_ONCE)
 
 
-@mutant(breaks="AC2 stability")
+@small(breaks="AC2 stability")
 class AbortsAfterCommit(Coordinator):
     """The coordinator's timeout stays active after a commit."""
 
@@ -65,7 +70,7 @@ class AbortsAfterCommit(Coordinator):
             ctx.set_timer("abort", AT_ONCE)  # the timeout was never called off
 
 
-@mutant(breaks="AC4 commit is reachable")
+@small(breaks="AC4 commit is reachable")
 class AlwaysAborts(Coordinator):
     """The coordinator aborts although all participants are prepared."""
 
@@ -83,14 +88,14 @@ class DoesNotResendDecision(Coordinator):
         ctx.ignore("already told")
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class ParticipantForgetsVote(Participant):
     """A prepared participant aborts after a crash."""
 
     prepared: bool = False
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class PreparesAfterLosingWork(Participant):
     """A participant that lost its work in a crash still prepares."""
 
@@ -98,7 +103,7 @@ class PreparesAfterLosingWork(Participant):
         Participant.on_start(self, ctx, recovered and self.prepared)
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class PreparesAfterAbort(Participant):
     """An aborted participant prepares when it is asked to."""
 

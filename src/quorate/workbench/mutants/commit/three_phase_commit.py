@@ -18,6 +18,7 @@ from quorate.protocols.commit.three_phase_commit import (
 from quorate.workbench.mutants import mutant
 
 timely = partial(mutant, world=three_phase_commit.world, participants=2, found_by="seeds")
+small = partial(mutant, unlimited_faults=False)
 
 
 @timely(breaks="AC1 agreement")
@@ -66,14 +67,14 @@ class SkipsTerminationProtocol(Participant):
         Participant.on_timer(self, ctx, timer)
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class ForgetsPrecommit(Participant):
     """A participant's pre-committed state does not survive a crash."""
 
     precommitted: bool = False
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class AcceptsPrecommitAfterRestart(Participant):
     """A restarted participant accepts a late PreCommit."""
 
@@ -84,7 +85,7 @@ class AcceptsPrecommitAfterRestart(Participant):
         self.returned = returned
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class DecidesAloneAfterRestart(Participant):
     """A restarted participant decides without asking the others."""
 
@@ -94,14 +95,14 @@ class DecidesAloneAfterRestart(Participant):
             self.finish(ctx, Outcome.COMMITTED if precommitted else Outcome.ABORTED)
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class CoordinatorForgetsPrecommit(Coordinator):
     """A restarted coordinator aborts although it has sent PreCommit."""
 
     precommits: bool = False
 
 
-@mutant(breaks="AC1 agreement")
+@small(breaks="AC1 agreement")
 class CommitsWithoutAcks(Coordinator):
     """The coordinator commits although no participant has acknowledged PreCommit."""
 

@@ -27,7 +27,7 @@ let isSliding = false; // whether the player holds the slider
  * It returns nothing if they have made it pointless. The response is discarded unless `isWanted()` is
  * still true when it arrives. Resolves to the error, if there is one.
  */
-function send(request, { progress = "", isLink = false, remark = "", isWanted = () => true } = {}) {
+function send(request, { progress = "", isLink = false, keepsAddress = false, remark = "", isWanted = () => true } = {}) {
   const sentIn = visit;
   waiting += 1;
   document.body.ariaBusy = "true";
@@ -41,6 +41,7 @@ function send(request, { progress = "", isLink = false, remark = "", isWanted = 
       const end = await endingOf(response);
       // After the browser's Back, a late response would overwrite the run that it has restored.
       if (sentIn !== visit || !isWanted()) return;
+      if (keepsAddress) history.pushState(null, "");
       remember(response, isLink);
       keepingFocus(() => show(response, end, remark));
     })
@@ -94,6 +95,7 @@ function show(response, end, remark) {
     && same(movesMade(previous), movesMade(state).slice(0, previous.run.at));
   if (state.notice || (follows && violations(state) > violations(previous))) pause();
 
+  $("#menu").hidePopover(); // its buttons belong to the previous state
   $("main").hidden = false;
   $("#setup").inert = $("#controls").inert = false;
   const isReloaded = previous && previous.setup.version !== state.setup.version;
@@ -142,9 +144,10 @@ function drawSetup() {
 
 // What the player can do.
 
-function open(header, remark) {
+/** Starts a new run. The settings in `carried` apply as far as its world has them. */
+function open(header, remark, carried) {
   pause();
-  send(() => ({ run: { header: { executor: "play", ...header } } }), { remark });
+  send(() => ({ run: { header: { executor: "play", ...header } }, carried }), { remark });
 }
 
 function goTo(position) {
@@ -188,8 +191,9 @@ async function openLink() {
     $("#notice").append(" Correct the file and reload, or ", html("a", { href: "#" }, "start a new run"), ".");
     return;
   }
-  // Show the first run in place of a bad link.
-  if (error.cause && !(await send(() => ({})))) notify(error.message, "error");
+  if (!error.cause) return;
+  // Show the first run in place of a bad link. The link stays in the history, because it may be a run of another file.
+  if (!(await send(() => ({}), { keepsAddress: true }))) notify(error.message, "error");
 }
 
 document.addEventListener("move", ({ detail: move }) => {
@@ -218,13 +222,13 @@ $("main").addEventListener("pointerup", pause);
 
 $("#protocol").onchange = ({ target }) => open({ protocol: target.value });
 $("#world").onchange = ({ target: { value: world } }) => {
-  const { protocol, mutant } = state.run.header;
-  open({ protocol, world }, mutant && `The mutant ${mutant} runs only in its own world, so the world ${world} has no mutant.`);
+  const { protocol, mutant, settings } = state.run.header;
+  open({ protocol, world }, mutant && `The mutant ${mutant} runs only in its own world, so the world ${world} has no mutant.`, settings);
 };
 $("#mutant").onchange = ({ target: { value: mutant } }) => {
-  const { protocol, world } = state.run.header;
+  const { protocol, world, settings } = state.run.header;
   const remark = `The mutant ${mutant} runs only in its own world, which has replaced the world ${world}.`;
-  open({ protocol, mutant: mutant || null }, world !== "main" && remark);
+  open({ protocol, mutant: mutant || null }, world !== "main" && remark, settings);
 };
 $("#settings").onsubmit = (event) => {
   event.preventDefault();

@@ -180,7 +180,7 @@ def simulated(
         for run in result.failures:
             if run.violated:
                 broken.setdefault(violation_kind(run.violated), run.seed)
-        bounded += result.bounded
+        bounded += result.bounded + len(result.undecided)
         if breaks in broken:
             break
 

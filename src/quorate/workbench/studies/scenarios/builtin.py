@@ -6,14 +6,13 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.kernel import NodeId, World
+from quorate.kernel import Kind, Network, NodeId, World
 from quorate.properties.bank import balance
 from quorate.properties.register import atomic
 from quorate.protocols.commit.bank import CashMachine
 from quorate.protocols.links.two_generals import General
 from quorate.workbench.sim.fault_schedule import RECEIVER, SENDER, Act, Action, Scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.swarm import has_reliable_links
 from quorate.workbench.studies.two_generals import report
 
 LEADER: dict[str, tuple[str, str]] = {
@@ -228,5 +227,8 @@ def scenarios_of(protocol: str, world: World) -> tuple[Builtin, ...]:
         for scenario in BUILTINS
         if not scenario.protocols or protocol in scenario.protocols
     )
-    assumes_delivery = world.synchronous or has_reliable_links(world)
+    # A scenario may ask for more faults than the world has, unless its model has no failures.
+    has_no_failures = world.network is Network.MULTISET and world.crashable == frozenset()
+    promises_progress = any(prop.kind is Kind.EVENTUALLY for prop in world.properties)
+    assumes_delivery = world.synchronous or (has_no_failures and promises_progress)
     return tuple(scenario for scenario in fit if not (scenario.loses and assumes_delivery))
