@@ -28,7 +28,7 @@ def test_the_report_says_what_the_bounds_leave_out(quorate: Quorate) -> None:
     code, out, _ = quorate("check", "lease")
     said = " ".join(out.split())
     assert code == 0
-    assert "Nothing is checked beyond the bounds: time ends" in said
+    assert "beyond the bounds: each client stops after attempt 1; time ends" in said
     assert "open, which the exit code does not count" in said
 
 

@@ -5,7 +5,7 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from pathlib import Path
-from queue import SimpleQueue
+from queue import Empty, SimpleQueue
 from typing import Annotated
 
 from msgspec.structs import replace
@@ -29,6 +29,7 @@ lazy from quorate.workbench.studies.lecture import find_claim
 
 PORT = 7300
 """The default port. It is fixed, so that links to runs stay valid after a restart."""
+POLL_S = 0.5
 HANG_INTERVAL_S = 1.0
 """How often the user's code is sampled. A player waits for the page, so this is short."""
 
@@ -114,8 +115,10 @@ def play_command(
                 local_page.open_in_browser(server.url)
             # The user's code runs in the main thread, because only there can a signal interrupt it.
             while True:
-                request, response = requests.get()
-                response.set_result(_respond(playground, request))
+                # An endless wait would miss a Ctrl-C that the system delivers to another thread.
+                with contextlib.suppress(Empty):
+                    request, response = requests.get(timeout=POLL_S)
+                    response.set_result(_respond(playground, request))
         finally:
             server.shutdown()
     return 0
