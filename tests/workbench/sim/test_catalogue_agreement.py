@@ -47,7 +47,8 @@ def test_the_checker_contradicts_no_verdict_of_the_simulator(protocol: str) -> N
 
         for prop in world.properties:
             if prop.name in violated:
-                assert check(replace(world, properties=(prop,))).violation, (name, prop.name)
+                found = check(replace(world, properties=(prop,)), states_max=STATES_MAX)
+                assert found.violation, (name, prop.name)
         if goals := tuple(prop for prop in world.properties if prop.name in result.reached):
             assert not check(replace(world, properties=goals), states_max=STATES_MAX).violation, (
                 name
