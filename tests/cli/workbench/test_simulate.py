@@ -30,7 +30,8 @@ def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
 @pytest.mark.slow
 @pytest.mark.parametrize("jobs", [1, 2])
 def test_the_first_violation_ends_the_command(quorate: Quorate, jobs: int) -> None:
-    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "drop=1.0", "--no-shrink")
+    """The protocol assumes reliable links, so it fails in every seed that loses all messages."""
+    broken = ("simulate", "flooding_consensus", "--world=small", "--set=drop=1.0", "--no-shrink")
     code, out, _ = quorate(*broken, "--seeds", 100_000, "--jobs", jobs)
     assert (code, out.count("violates termination")) == (1, 1)
     assert "--keep-going" in out
@@ -52,11 +53,11 @@ def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quor
 def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
     quorate: Quorate, tmp_path: Path
 ) -> None:
-    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "drop=1.0")
+    broken = ("simulate", "flooding_consensus", "--world=small", "--set=drop=1.0")
     first = ("--seeds", 1, "--no-shrink", "--trace", tmp_path / "first.json")
     code, out, _ = quorate(*broken, *first)
     assert code == 1
-    command = offered_command(out, "seed 0 violates termination")
+    command = offered_command(out, "seed 0 violates termination of all")
     code, out, _ = quorate(*command, "--trace", tmp_path / "second.json")
     assert code == 1
     assert "Seed 0 violates termination" in out
