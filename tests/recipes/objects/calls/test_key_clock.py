@@ -187,11 +187,17 @@ async def test_calls_keep_their_order_while_a_slow_reading_is_under_way(site: Si
 
 
 @on_site
-async def test_a_distant_host_gets_more_time_for_its_reading(site: Site) -> None:
-    """A round trip takes 0.6 s, which is more than a reading gets at first."""
-    site.world.link("far", "n1").delay(0.3, 0.3)
-    site.world.host("far").clocks.jump(-WEEKEND_S)
-    assert await site.world.host("far").run(pay_once, "key") == await pay_once("key") == 1
+async def test_a_busy_replica_gets_more_time_to_report_its_clock(site: Site) -> None:
+    """The only replica needs a second for that, which is more than a reading allows at first."""
+
+    async def after_a_second(target: NativeTarget, timeout_s: float) -> list[float]:
+        await asyncio.sleep(min(timeout_s, 1))
+        return await read(target, timeout_s) if timeout_s > 1 else []
+
+    read = NativeTarget.clocks
+    site.patch(NativeTarget, "clocks", after_a_second)
+    site.world.host("behind").clocks.jump(-WEEKEND_S)
+    assert await site.world.host("behind").run(pay_once, "key") == await pay_once("key") == 1
 
 
 @on_site
