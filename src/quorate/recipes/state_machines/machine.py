@@ -11,6 +11,8 @@ from quorate._util.deferred_bodies import reject_generator
 from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex
 from quorate.errors import InvalidType, InvalidValue
+from quorate.recipes.keys.core import ClientCore
+from quorate.recipes.keys.repetition import Kind, Run, call_in
 from quorate.recipes.state_machines.interface import StateMachine
 from quorate.recipes.state_machines.log import Expiry, ObjectKind
 from quorate.store.api.errors import Diverged
@@ -70,7 +72,8 @@ _adapters: WeakValueDictionary[int, UserMachine] = WeakValueDictionary()
 class UserMachine:
     """Adapts the user's `StateMachine` to the interface that the follower needs.
 
-    The constructor raises InvalidType if the user's object lacks a required method.
+    The constructor raises InvalidType if the user's object lacks a required method. Its `core` is
+    the client through which `apply` must not write.
 
     Attributes:
         instance: The user's object.
@@ -78,7 +81,7 @@ class UserMachine:
 
     kind = ObjectKind.STATE_MACHINE
 
-    def __init__(self, name: str, instance: StateMachine) -> None:
+    def __init__(self, name: str, instance: StateMachine, core: ClientCore | None = None) -> None:
         if isinstance(instance, type):
             raise InvalidType(f"machine must be an instance, such as {instance.__name__}()")
         self.class_name = type(instance).__name__
@@ -96,13 +99,15 @@ class UserMachine:
         self._mutex: PerProcess[threading.RLock] = PerProcess()
         self.size = 0
         self._name = name
+        self._core = core
         (self._initial,) = self.snapshot()
         self._is_restore_proven = False
 
     def apply(self, command: bytes) -> object:
         """Apply a command. Raises Diverged if the user's code raises."""
         try:
-            return self.instance.apply(command)
+            # Each copy applies the command, and so does each later process that loads the log.
+            return call_in(Run(self._core, Kind.COMMAND), self.instance.apply, command)
         except Exception as error:
             # The exception may have a local cause, such as a missing module, and other copies may
             # have applied the command. If this copy went on, its next snapshot would erase that
