@@ -4,9 +4,9 @@ An interrupt is an exception that a signal handler raises, such as Celery's soft
 have any class, so an `except` clause that retries or translates errors may catch one by accident.
 """
 
+import gc
 import inspect
 import signal
-import sys
 import traceback
 import weakref
 from types import FrameType
@@ -48,7 +48,9 @@ def is_interruption(frame: FrameType) -> bool:
     Python runs those in the middle of any code, so the frame below has not called them.
     """
     code = frame.f_code
-    if code.co_flags & inspect.CO_GENERATOR and _is_closing_generator(frame):
+    # Only the garbage collector marks a generator before it runs the cleanup. If a `break` or
+    # `close()` ends the generator, the cleanup is part of the code that did so.
+    if code.co_flags & inspect.CO_GENERATOR and gc.is_finalized(frame.f_generator):
         return True
     for argument in map(frame.f_locals.get, code.co_varnames[: code.co_argcount]):
         if type(argument) is weakref.ref and argument() is None:  # as for `weakref.finalize`
@@ -58,27 +60,21 @@ def is_interruption(frame: FrameType) -> bool:
     return code.co_name == "__del__" or _is_signal_handler(frame)
 
 
-def _is_closing_generator(frame: FrameType) -> bool:
-    """Check whether a generator is handling GeneratorExit, as when it is garbage-collected."""
-    error = sys.exception()
-    while error is not None and not isinstance(error, GeneratorExit):
-        error = error.__context__
-    # The cleanup of a generator may run others, which were called in the ordinary way.
-    return error is not None and frame in dict(traceback.walk_tb(error.__traceback__))
-
-
 def _is_signal_handler(frame: FrameType) -> bool:
     """Recognize a handler by its arguments, one of which is the frame that it has interrupted.
 
     Unlike a comparison with the installed handlers, this also finds a handler that is a callable
     object, or that has uninstalled itself.
     """
-    names, rest_name, _, values = inspect.getargvalues(frame)
-    rest = values.get(rest_name or "")
+    # `inspect.getargvalues` would take several times as long, for each frame of a stack.
+    code, values = frame.f_code, frame.f_locals
+    count = code.co_argcount + code.co_kwonlyargcount
+    names = code.co_varnames[:count]
+    rest = values.get(code.co_varnames[count]) if code.co_flags & inspect.CO_VARARGS else None
     for argument in (*map(values.get, names), *(rest if type(rest) is tuple else ())):
         if argument is not None and argument is frame.f_back:
             return True
-    if set(names).issubset(values):
+    if all(map(values.__contains__, names)):
         return False
 
     # The function has deleted arguments, as some style guides demand for unused ones.

@@ -4,6 +4,7 @@
 """
 
 import asyncio
+import contextlib
 import contextvars
 import gc
 import os
@@ -13,15 +14,16 @@ import threading
 import warnings
 import weakref
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 
 import pytest
 
 import quorate
-from quorate import UsageError
+from quorate import Diverged, UsageError
 from quorate.sql import Coordinator
 from quorate.testing import temporary_store
 from support.interrupts import interrupt_everywhere
-from support.recipes.bank import Bank
+from support.recipes.bank import Bank, Counter
 from support.recipes.objects import on_site
 from support.waiting import HANG_S
 
@@ -33,9 +35,18 @@ def client():
 
 
 @pytest.fixture
-def kinds(client):
+def coordinator(client):
+    """After its first transaction, it needs no request to begin one, even on the client's loop."""
+    with Coordinator(client, recover=False) as coordinator:
+        with coordinator.transaction():
+            pass
+        yield coordinator
+
+
+@pytest.fixture
+def kinds(client, coordinator):
     """For each kind of function that runs in the caller's thread, a way to call one."""
-    with client.replicated("bank", Bank) as bank, Coordinator(client, recover=False) as coordinator:
+    with client.replicated("bank", Bank) as bank:
         yield [
             lambda function: client.atomic(function)(),
             lambda function: client.update("count", lambda n: function(n) or n + 1, 0),
@@ -61,14 +72,24 @@ def by_finalizer(call: Callable[[], None]) -> None:
     weakref.finalize(threading.Event(), call)
 
 
-def by_abandoned_generator(call: Callable[[], None]) -> None:
-    def rows() -> Iterator[None]:
-        try:
-            yield
-        finally:
-            call()
+def rows(cleanup: Callable[[], object]) -> Iterator[None]:
+    try:
+        yield
+    finally:
+        cleanup()
 
-    next(rows())
+
+def by_abandoned_generator(call: Callable[[], None]) -> None:
+    """The generator is part of a cycle, so only the garbage collector closes it."""
+    gc.disable()  # or another thread might collect it
+    try:
+        cycle: list[object] = [generator := rows(call)]
+        cycle.append(cycle)
+        next(generator)
+        del cycle, generator
+        gc.collect(0)
+    finally:
+        gc.enable()
 
 
 def by_greenlet(call: Callable[[], None]) -> None:
@@ -130,7 +151,7 @@ def test_a_signal_handler_is_no_part_of_the_transaction_that_it_interrupts(clien
 
 
 def test_a_function_is_checked_although_the_cleanup_of_a_generator_calls_it(client):
-    """GeneratorExit is being handled, but the generator in the function is not being closed."""
+    """The garbage collector is at work, but has not called the generator in the function."""
     outcomes = []
 
     def cleanup():
@@ -141,6 +162,81 @@ def test_a_function_is_checked_although_the_cleanup_of_a_generator_calls_it(clie
 
     by_abandoned_generator(cleanup)
     assert outcomes == ["refused"]
+
+
+def test_the_cleanup_of_a_generator_that_a_function_ends_is_part_of_it(client, kinds):
+    """A reader of rows saves its position at its end. Each retry would do that again."""
+    refusals = []
+
+    def save():
+        try:
+            client.put("position", "1")
+        except UsageError as error:
+            refusals.append(error)
+
+    def function(_):
+        for _row in rows(save):
+            break
+        with contextlib.closing(rows(save)) as reader:
+            next(reader)
+
+    for kind in kinds:
+        kind(function)
+    assert len(refusals) == 2 * len(kinds)
+    assert client.get("position") is None
+
+
+def test_a_state_machine_cannot_commit_a_transaction_in_apply(client, coordinator):
+    """Each copy applies each command, so each would commit the transaction."""
+    entered = []
+
+    class Billing(Counter):
+        def apply(self, command):
+            with coordinator.transaction():
+                entered.append(command)
+            return super().apply(command)
+
+    with pytest.raises(quorate.OutcomeUnknown):
+        client.state_machine("billing", Billing()).submit(b"1")
+    with pytest.raises(Diverged) as stop:
+        client.state_machine("billing", Billing()).read(bool)
+    assert isinstance(stop.value.__cause__, UsageError)
+    assert entered == []
+    # The command is not lost, and the corrected program commits after `submit`.
+    counter = client.state_machine("billing", type("Billing", (Counter,), {})())
+    with coordinator.transaction():
+        assert counter.submit(b"1") == b"2"
+
+
+def test_a_migration_cannot_commit_a_transaction(client, coordinator):
+    """Each process that reads the old data runs the migration."""
+    entered = []
+
+    def archive(data):
+        with coordinator.transaction():
+            entered.append(data)
+
+    def release(*migrations):
+        @quorate.schema_changes(migrations=list(migrations))
+        @dataclass
+        class Shop:
+            sold: int = 0
+
+            @quorate.command
+            def sell(self) -> None:
+                self.sold += 1
+
+        return Shop
+
+    old, new = release(), release(archive)
+    client.replicated("shop", old).call(old.sell)
+    with client.replicated("shop", new) as shop:
+        with pytest.raises(UsageError):
+            shop.read(lambda it: it.sold)
+        with pytest.raises(UsageError):
+            shop.call(new.sell)
+    assert entered == []
+    assert client.replicated("shop", old).read(lambda it: it.sold) == 1
 
 
 def test_another_client_is_not_checked(kinds):
