@@ -1,42 +1,54 @@
-"""Waits for the responses on a link that carries one request at a time, as a backup's link does."""
+"""Waits for the responses on a link whose responses come in order, as a backup's do."""
 
 import asyncio
+from collections import deque
 from typing import Any
 
+from quorate._util.tasks import first_of, wait_for_event
 from quorate.store.api import messages
 from quorate.store.transports.failure_detector import TIMEOUT_MAX_S
 from quorate.store.transports.native.connection import Link
 
 
 class Inbox:
-    """Receives the first response to each request, on the link that has carried the request."""
+    """Receives one response to each request, on the link that has carried the request."""
 
     def __init__(self) -> None:
-        self._response: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
         self._link: Link | None = None
+        self._unanswered = 0
+        self._responses = deque[Any]()
+        self._has_response = asyncio.Event()
 
     def receive(self, link: Link, message: Any) -> None:
         """Take a message of any link. Pass this method to `Connector.connect`."""
-        if link is self._link and type(message) is not messages.Busy and not self._response.done():
-            self._response.set_result(message)
+        if link is self._link and type(message) is not messages.Busy and self._unanswered:
+            self._unanswered -= 1
+            self._responses.append(message)
+            self._has_response.set()
+
+    def send(self, link: Link, request: messages.Request) -> None:
+        """Send a request. If the link is new, the responses of the former one are dropped."""
+        if link is not self._link:
+            self._link, self._unanswered = link, 0
+            self._responses.clear()
+        self._unanswered += 1
+        link.write(request)
+
+    async def next(self, link: Link) -> Any:
+        """Return the next response, or None if the link is lost or stays silent."""
+        loop = asyncio.get_running_loop()
+        asked_at = loop.time()
+        # A backup restarts from the beginning, so its leader gets the longest timeout. A part may
+        # take any time to arrive, as long as bytes are moving.
+        while not self._responses:
+            left_s = max(asked_at, link.heard_at) + TIMEOUT_MAX_S - loop.time()
+            if left_s <= 0 or link.lost.is_set():
+                return None
+            self._has_response.clear()
+            await first_of(wait_for_event(self._has_response, left_s), link.lost.wait())
+        return self._responses.popleft()
 
     async def ask(self, link: Link, request: messages.Request) -> Any:
-        """Send a request. Returns the response, or None if the link is lost or stays silent."""
-        loop = asyncio.get_running_loop()
-        self._link, self._response = link, loop.create_future()
-        link.write(request)
-        asked_at = loop.time()
-        lost = asyncio.ensure_future(link.lost.wait())
-        try:
-            # A backup restarts from the beginning, so its leader gets the longest timeout. A part
-            # may take any time to arrive, as long as bytes are moving.
-            while not (self._response.done() or lost.done()):
-                left_s = max(asked_at, link.heard_at) + TIMEOUT_MAX_S - loop.time()
-                if left_s <= 0:
-                    break
-                await asyncio.wait(
-                    (self._response, lost), timeout=left_s, return_when=asyncio.FIRST_COMPLETED
-                )
-        finally:
-            lost.cancel()
-        return self._response.result() if self._response.done() else None
+        """Send a request while no other is in flight, and return its response like `next`."""
+        self.send(link, request)
+        return await self.next(link)

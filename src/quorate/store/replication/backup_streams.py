@@ -1,7 +1,10 @@
 """Snapshots of the store that clients read part by part, to make backups."""
 
+from collections import deque
 from collections.abc import Generator
+from itertools import islice
 
+from quorate._util.transfer_window import WINDOW_PARTS_MAX
 from quorate.store.api.errors import Overloaded
 from quorate.store.api.messages import SnapshotPart
 from quorate.store.replication.requester import Requester
@@ -17,11 +20,17 @@ def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart]:
     revision = machine.revision
     keys = len(machine.keyspace)
     with machine.snapshot() as (header, chunks):
-        yield SnapshotPart(encode(header), revision, keys)
+        # A request after the last part would begin another snapshot, so a client may request only
+        # as many parts ahead as are certain to come. A chunk that waits here is not yet encoded,
+        # and shares its values with the store. Their number grows as fast as a window can.
+        ahead = deque(islice(chunks, 2))
+        yield SnapshotPart(encode(header), revision, keys, 0, len(ahead))
         keys_sent = 0
-        for chunk in chunks:
+        while ahead:
+            chunk = ahead.popleft()
+            ahead += islice(chunks, min(2, WINDOW_PARTS_MAX - len(ahead)))
             keys_sent += len(chunk.items)
-            yield SnapshotPart(encode(chunk), revision, keys, keys_sent)
+            yield SnapshotPart(encode(chunk), revision, keys, keys_sent, len(ahead))
     yield SnapshotPart(b"", revision, keys, keys)
 
 
