@@ -70,17 +70,22 @@ _DATA_LOST = "this replica has lost data"
 
 
 class FetchRecord(Message, frozen=True):
-    """Replica → replica: requests the record at `offset` (0: the first) of a snapshot."""
+    """Replica → replica: requests the record at `offset` (0: the first) of a snapshot.
+
+    With `until`, it requests instead all records from `offset` on that begin before `until`, and
+    that the source has not sent yet. A source of 0.4.0 ignores that field, and sends its file.
+    """
 
     slot: int
     offset: int
+    until: int = 0
 
 
 class Record(Message, frozen=True):
-    """Replica → replica: the requested record, the offset of the next one, and the file's size.
+    """Replica → replica: the requested record, the offset of the next one, and the total size.
 
-    If the requested snapshot no longer exists, this is the first record of the latest snapshot.
-    `slot` is 0 if the sender has no snapshot.
+    If the requested file no longer exists, this is the first record of the latest snapshot. `slot`
+    is 0 if the sender cannot continue. The size is an estimate unless the records are from a file.
     """
 
     slot: int
@@ -93,6 +98,9 @@ class Record(Message, frozen=True):
         """Return whether this responds to `request`, and is not a copy of an earlier response."""
         begins = self.offset == 0 and (self.slot > request.slot or not self.slot)
         return begins or (self.slot, self.offset) == (request.slot, request.offset)
+
+
+NO_RECORD = Record(0, 0, b"", 0)
 
 
 def snapshot_files(directory: Path, suffix: str = SUFFIX) -> list[Path]:
@@ -226,7 +234,7 @@ class SnapshotReader:
         except StorageError as error:
             log.error("%s", error)
             self.is_damaged = True
-            return Record(0, 0, b"", 0)
+            return NO_RECORD
         self._fetched_s = time.monotonic() if body else -KEEP_FETCHED_S
         return Record(self.slot, offset, body, end, self.size_bytes)
 
@@ -331,14 +339,18 @@ class SnapshotStore:
             await asyncio.to_thread(writer.finish, header.slot)
         self._open(header.slot)
 
-    def serve(self, request: FetchRecord) -> Record:
-        """Return the response to another replica's request."""
+    def note_fetch(self) -> None:
+        """Note that another replica is fetching the store, and will need the log that follows."""
         self._fetched_s = time.monotonic()
+
+    def serve(self, request: FetchRecord) -> Record:
+        """Return the record of a file that another replica has requested."""
+        self.note_fetch()
         latest = self._latest
         for reader in (latest, self._older):
             if reader is not None and reader.slot == request.slot:
                 return reader.record_at(request.offset)
-        return Record(0, 0, b"", 0) if latest is None else latest.record_at(0)
+        return NO_RECORD if latest is None else latest.record_at(0)
 
     async def fetch(
         self, ask: Callable[[FetchRecord], Awaitable[Record | None]], slot: int

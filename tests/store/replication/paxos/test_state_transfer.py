@@ -52,8 +52,8 @@ def on_a_host(program: Callable[[], Any]) -> Any:
 def test_a_state_is_fetched_through_a_bad_link(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """All answers arrive late and twice, and for a while none arrives. Only lost answers are
-    requested again."""
+    """The source sends one record of its file for each request, as one of 0.4.0 does. All answers
+    arrive late and twice, and for a while none arrives. Only lost answers are requested again."""
     monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
     source = saved(tmp_path / "a", 3)
     here = saved(tmp_path / "b")
@@ -87,7 +87,7 @@ def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> Non
         loop = asyncio.get_running_loop()
         began = loop.time()
         restored = asyncio.Event()
-        node: Any = SimpleNamespace(submit=lambda *_: restored.set())
+        node: Any = SimpleNamespace(tell=mock.Mock(), submit=lambda *_: restored.set())
         snapshots = mock.Mock(fetch=mock.AsyncMock(side_effect=OSError(errno.ENOSPC, "no room")))
         StateTransfer("n1", node, StateMachine(), snapshots, mock.Mock(), OperatorEvents()).fetch(
             "n2", 5
@@ -240,7 +240,7 @@ async def test_duplicates_and_records_of_other_replicas_are_ignored() -> None:
     await follower.fetch(4)
     first = Record(4, 0, b"header", 10, 20)
     await follower.receive(first, peer="n3")
-    assert follower.node.told == [("n2", FetchRecord(0, 0))]
+    assert follower.node.told == [("n2", FetchRecord(0, 0, 1))]
     await follower.receive(first, first)
     await follower.receive(first)
     assert (len(follower.node.told), follower.node.submitted) == (2, [])

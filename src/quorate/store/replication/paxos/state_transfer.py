@@ -3,16 +3,20 @@
 import asyncio
 import logging
 import time
+from collections import deque
 from collections.abc import Callable
+from functools import partial
 
 from quorate._util.progress import progress_lines
-from quorate._util.tasks import TaskSet
+from quorate._util.tasks import TaskSet, wait_for_event
+from quorate._util.transfer_window import Departure, TransferWindow
 from quorate.errors import QuorateError, StorageError
 from quorate.kernel import Message, NodeId
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.store.api.status_report import EventKind, SnapshotTransfer
 from quorate.store.replication.operator_events import OperatorEvents
+from quorate.store.replication.paxos.snapshot_source import STREAM_SPAN, SnapshotSource
 from quorate.store.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.store.state.state_machine import StateMachine
 
@@ -29,8 +33,66 @@ worth a longer wait, because a transfer from another source would have to start 
 """
 
 
+class _Download:
+    """Gets the records of a snapshot from one source in order, and requests later ones ahead."""
+
+    def __init__(self, tell: Callable[[FetchRecord], None]) -> None:
+        self._tell = tell
+        self._began = time.monotonic()
+        self._window = TransferWindow()
+        self._requested = deque[tuple[int, Departure]]()  # the end of each range in flight
+        self._awaited = FetchRecord(0, 0)
+        # Records do not arrive in order, because a small message overtakes large ones.
+        self._arrived: dict[int, Record] = {}  # by offset
+        self._has_arrived = asyncio.Event()
+
+    def on_record(self, record: Record) -> None:
+        """Keep a record until it is due, unless it is a copy of an earlier response."""
+        awaited = self._awaited
+        is_ahead = record.slot == awaited.slot and record.offset > awaited.offset
+        if is_ahead or record.responds_to(awaited):
+            self._arrived[record.offset] = record
+            self._has_arrived.set()
+
+    async def get(self, request: FetchRecord) -> Record | None:
+        """Send a request until the source responds. Returns None on timeout."""
+        self._awaited = request
+        self._request_window(request)
+        asked = time.monotonic()
+        timeout_s = min(max(asked - self._began, SILENCE_S_MIN), SILENCE_S_MAX)
+        retry_at = asked + RETRY_S
+        while (record := self._take(request.offset)) is None:
+            self._has_arrived.clear()
+            if not await wait_for_event(self._has_arrived, retry_at - time.monotonic()):
+                if time.monotonic() - asked >= timeout_s:
+                    return None
+                # Without `until`, the source repeats a record that it has sent.
+                self._tell(request if request.offset else FetchRecord(0, 0, 1))
+                retry_at = time.monotonic() + RETRY_S
+        return record
+
+    def _request_window(self, request: FetchRecord) -> None:
+        until = request.offset + self._window.size_bytes
+        while self._requested and self._requested[0][0] <= request.offset:
+            self._requested.popleft()
+        self._requested.append((until, self._window.depart()))
+        self._tell(FetchRecord(request.slot, request.offset, until))
+
+    def _take(self, offset: int) -> Record | None:
+        """Return the record at an offset, or the first of another snapshot, if it has arrived."""
+        record = self._arrived.pop(0, None) or self._arrived.pop(offset, None)
+        if record is not None:
+            self._window.arrive(self._requested[0][1], len(record.body))
+            if not record.offset:
+                self._arrived.clear()
+                self._requested.clear()
+            # The caller writes the record before it asks for the next, and more may arrive by then.
+            self._awaited = FetchRecord(record.slot, record.next)
+        return record
+
+
 class StateTransfer:
-    """Fetches snapshots from other replicas, and serves this replica's snapshot to them.
+    """Fetches snapshots from other replicas, and serves this replica's store to them.
 
     Args:
         me: The name of this replica.
@@ -60,26 +122,31 @@ class StateTransfer:
         self._install = install
         self._events = events
         self._tasks = TaskSet()
-        self._awaited: dict[NodeId, tuple[FetchRecord, asyncio.Future[Record]]] = {}
+        self._downloads: dict[NodeId, _Download] = {}
+        self._source = SnapshotSource(node, machine, snapshots)
         self.progress: SnapshotTransfer | None = None
 
     async def stop(self) -> None:
-        """Abandon a transfer."""
+        """Abandon all transfers."""
+        await self._source.stop()
         await self._tasks.cancel()
 
     def fetch(self, source: NodeId, slot: int) -> None:
         """Start fetching a snapshot of `slot` or later from another replica."""
         self._events.record(EventKind.SNAPSHOT, f"fetching a snapshot from {source} to catch up")
-        self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
+        self._tasks.spawn(self._fetch(source, slot))
 
-    async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
+    async def _fetch(self, source: NodeId, slot: int) -> None:
+        download = self._downloads[source] = _Download(partial(self._node.tell, source))
         log_progress = progress_lines(log.info)  # as events, these would crowd out all others
 
         async def ask(request: FetchRecord) -> Record | None:
-            record = await self._request(source, began, request)
+            record = await download.get(request)
             if record is not None and record.slot >= slot:
-                self.progress = SnapshotTransfer(source, record.next, record.size_bytes)
-                log_progress(f"copying a snapshot from {source}", record.next, record.size_bytes)
+                total = record.size_bytes  # may be an estimate
+                copied = min(record.next % STREAM_SPAN, total) if record.body else total
+                self.progress = SnapshotTransfer(source, copied, total)
+                log_progress(f"copying a snapshot from {source}", copied, total)
             return record
 
         # The protocol truncates its log up to the slot that is reported here, so a snapshot on disk
@@ -106,29 +173,13 @@ class StateTransfer:
             await asyncio.sleep(RETRY_S)  # an immediate retry would fail in the same way
         finally:
             self.progress = None
+            self._downloads.pop(source, None)
             # The protocol waits for this even after a failure, and then asks again.
             self._node.submit(self._me, done)
-
-    async def _request(self, source: NodeId, began: float, request: FetchRecord) -> Record | None:
-        """Send a request until the source responds. Returns None on timeout."""
-        asked = time.monotonic()
-        timeout_s = min(max(asked - began, SILENCE_S_MIN), SILENCE_S_MAX)
-        while time.monotonic() - asked < timeout_s:
-            response: asyncio.Future[Record] = asyncio.get_running_loop().create_future()
-            self._awaited[source] = request, response
-            self._node.tell(source, request)
-            try:
-                async with asyncio.timeout(RETRY_S):
-                    return await response
-            except TimeoutError:
-                continue
-        return None
 
     def on_message(self, peer: NodeId, message: Message) -> None:
         """Handle a FetchRecord or a Record from another replica."""
         if isinstance(message, FetchRecord):
-            self._node.tell(peer, self._snapshots.serve(message))
-        elif isinstance(message, Record) and peer in self._awaited:
-            request, response = self._awaited[peer]
-            if message.responds_to(request) and not response.done():
-                response.set_result(message)
+            self._source.serve(peer, message)
+        elif isinstance(message, Record) and peer in self._downloads:
+            self._downloads[peer].on_record(message)
