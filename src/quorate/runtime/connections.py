@@ -154,6 +154,7 @@ class ConnectionPool:
         shortest_s, longest_s = self.limits.redial_s
         backoff = Backoff(shortest_s, longest_s, jitter=(0.5, 1.5))
         failures = 0
+        was_authenticated = False
         while True:
             if self._address is not None and self._me > peer:
                 delay = asyncio.sleep(random.uniform(*self.limits.dial_back_s))
@@ -172,7 +173,11 @@ class ConnectionPool:
                 await connection.closed
             # If a connection ends soon, the peer may not accept this node.
             lasted = connection.authenticated and loop.time() > proven_at
-            failures = 0 if lasted else failures + 1
+            # The attempts while it was down do not count then. A replica with an empty disk ends
+            # its first connections as soon as it has joined a store, and needs new ones at once.
+            is_back = connection.authenticated and not was_authenticated
+            failures = 0 if lasted or is_back else failures + 1
+            was_authenticated = connection.authenticated
             await asyncio.sleep(backoff.delay_s(failures))
 
     def hang_up(self, peer: NodeId) -> None:
