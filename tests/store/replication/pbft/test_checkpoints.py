@@ -14,7 +14,7 @@ from quorate.protocols.byzantine.pbft.messages import Executed, Restored, StateN
 from quorate.protocols.byzantine.pbft.state import Operation, Snapshot
 from quorate.runtime.disk import Disk
 from quorate.store.api.messages import Put, ReadSnapshot
-from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.pbft.state_chunk_messages import REQUESTS_MAX, FetchPieces, Pieces
 from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
 from quorate.store.replication.pbft import checkpoints, merkle
@@ -263,5 +263,5 @@ async def test_a_stopped_replica_fetches_serves_and_writes_nothing_more(
         replica.replicator.on_message("n2", FetchPieces(id, b"", ()))
     await replica.replicator.stop()
     await asyncio.sleep(10)
-    assert replica.node.told == [("n2", Pieces(1, ()))]
+    assert replica.node.told == [("n2", Pieces(1, (), REQUESTS_MAX))]
     assert not list(tmp_path.glob("*.state"))

@@ -2,12 +2,13 @@
 
 import asyncio
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator
 
 import pytest
 
 from quorate.kernel import NodeId
-from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.pbft.state_chunk_messages import REQUESTS_MAX, FetchPieces, Pieces
 from quorate.store.api.status_report import SnapshotTransfer
 from quorate.store.replication.pbft import merkle
 from quorate.store.replication.pbft.fetcher import RETRY_S, TIMEOUT_S, Abandoned, Fetcher
@@ -62,6 +63,9 @@ class Sources:
     ) -> None:
         self.behaviours = {"n2": n2, "n3": n3, "n4": n4}
         self.delays_s = dict.fromkeys(self.behaviours, 0.001)
+        self.requests_max = 1  # as replicas of 0.4.0, which do not send that field
+        self.in_flight: Counter[NodeId] = Counter()
+        self.most_in_flight: Counter[NodeId | None] = Counter()  # None stands for all sources
         self.asked: list[NodeId] = []
         self.invalid: list[NodeId] = []
         self.progress: list[SnapshotTransfer] = []
@@ -73,14 +77,17 @@ class Sources:
     def _respond(self, source: NodeId, request: FetchPieces) -> None:
         assert request.root == self._tree.digest
         self.asked.append(source)
+        self.in_flight[source] += 1
+        self.most_in_flight |= Counter({**self.in_flight, None: self.in_flight.total()})
         nodes = [merkle.node_at(self._tree, path) for path in request.paths]
         pieces = self.behaviours[source]([node.piece() for node in nodes if node])
         if pieces is not None:
-            response = Pieces(request.id, tuple(pieces))
+            response = Pieces(request.id, tuple(pieces), self.requests_max)
             loop = asyncio.get_running_loop()
             loop.call_later(self.delays_s[source], self._deliver_twice, source, response)
 
     def _deliver_twice(self, source: NodeId, response: Pieces) -> None:
+        self.in_flight[source] -= 1
         self.fetcher.on_pieces(source, response)
         self.fetcher.on_pieces(source, response)
 
@@ -199,3 +206,38 @@ async def test_a_fetcher_keeps_no_nodes_of_a_tree_that_it_has_returned() -> None
     sources = Sources()
     await sources.fetch()
     assert not sources.fetcher._known
+
+
+def only_first(pieces: list[bytes]) -> list[bytes]:
+    return pieces[:1]
+
+
+@pytest.mark.parametrize(("announced", "sent"), [(1, 1), (4, 4), (1 << 40, REQUESTS_MAX), (-1, 1)])
+@in_virtual_time
+async def test_a_source_gets_as_many_requests_as_it_lets_wait(announced: int, sent: int) -> None:
+    """A further one would replace the oldest, whose response would then time out."""
+    sources = Sources(*[only_first] * 3)
+    sources.requests_max = announced
+    await sources.fetch()
+    assert max(sources.most_in_flight[name] for name in sources.behaviours) == sent
+    assert sources.most_in_flight[None] >= 3
+
+
+@in_virtual_time
+async def test_slow_responses_are_requested_one_by_one() -> None:
+    """The sources may share a narrow link, on which three responses at once would all time out."""
+    sources = Sources(*[only_first] * 3)
+    sources.requests_max = REQUESTS_MAX
+    sources.delays_s = dict.fromkeys(sources.delays_s, 0.55)
+    await sources.fetch()
+    assert sources.most_in_flight[None] == 1
+
+
+@in_virtual_time
+async def test_the_timeout_grows_although_each_tree_is_obsolete_before_it_has_arrived() -> None:
+    """Two timeouts abandon a tree, so the third source is never asked for it."""
+    sources = Sources()
+    sources.delays_s = dict.fromkeys(sources.delays_s, 1.5 * TIMEOUT_S)
+    with pytest.raises(Abandoned):
+        await sources.fetch(is_obsolete=True)
+    await sources.fetch(is_obsolete=True)

@@ -6,7 +6,7 @@ from unittest import mock
 import pytest
 
 from quorate.kernel import Message, NodeId
-from quorate.store.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.store.api.pbft.state_chunk_messages import REQUESTS_MAX, FetchPieces, Pieces
 from quorate.store.replication.pbft import state_chunks
 from quorate.store.replication.pbft.merkle import EMPTY, InnerNode, Leaf
 from quorate.store.replication.pbft.state_chunks import (
@@ -110,19 +110,25 @@ async def test_a_tree_is_kept_for_as_long_as_it_is_being_read(peer: NodeId) -> N
 
 
 @in_virtual_time
-@pytest.mark.parametrize(("stops", "ids"), [(False, [1, 3]), (True, [1])])
-async def test_only_the_latest_request_during_a_delay_gets_a_response(
+@pytest.mark.parametrize(("stops", "ids"), [(False, [0, *range(20)[-REQUESTS_MAX:]]), (True, [0])])
+async def test_only_the_latest_requests_during_a_delay_get_a_response(
     stops: bool, ids: list[int]
 ) -> None:
     server = Server()
     server.pieces.offer("idle", TREE)
-    for id in (1, 2, 3):
+    for id in range(20):
         server.pieces.on_request("n2", FetchPieces(id, TREE.digest, FIRST))
     assert len(server.responses) == 1
     if stops:
         server.pieces.stop()
     await asyncio.sleep(DELAY_S_MAX)
     assert [response.id for response in server.responses] == ids
+
+
+@in_virtual_time
+async def test_a_request_with_an_impossible_path_is_not_kept() -> None:
+    """A faulty peer could otherwise make each of its waiting requests hold a whole frame."""
+    assert not await Server().fetch(paths=(*FIRST, bytes(100_000)))
 
 
 @in_virtual_time

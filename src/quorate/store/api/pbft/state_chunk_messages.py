@@ -4,6 +4,8 @@ from quorate.kernel import Message
 
 PATHS_MAX = 512
 """The maximum number of pieces in one request. A piece is an encoded node of the Merkle tree."""
+REQUESTS_MAX = 8
+"""The maximum number of one peer's requests that wait at a replica."""
 
 
 class FetchPieces(Message, frozen=True):
@@ -15,7 +17,11 @@ class FetchPieces(Message, frozen=True):
 
 
 class Pieces(Message, frozen=True):
-    """A prefix of the requested pieces; empty if the tree is gone or the peer's budget is spent."""
+    """A prefix of the requested pieces; empty if the tree is gone or the peer's budget is spent.
+
+    The sender lets `requests_max` requests of the receiver wait. A further one replaces the oldest.
+    """
 
     id: int
     pieces: tuple[bytes, ...]
+    requests_max: int = 1

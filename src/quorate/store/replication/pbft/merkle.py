@@ -22,6 +22,8 @@ import msgspec
 BUCKET_RECORDS = 32
 FORK_BITS = 4
 DIGEST_BYTES = 32
+DEPTH_MAX = 8 * DIGEST_BYTES // FORK_BITS + 2
+"""The length of the longest path: to a table, through its forks, and to a record."""
 BRANCH_TAG = 0xFF
 """The first byte of a branch's piece. A record's piece starts with the number of its table, so a
 faulty source cannot pass one kind of node off as the other."""

@@ -2,19 +2,21 @@
 
 Each response is a chunk of *pieces*, the encoded nodes of a Merkle tree (see `merkle`).
 
-The server handles one request of each peer at a time, and waits after each response. Each peer also
-has a budget of bytes, which suffices to copy the store twice and to follow its changes. Beyond that
-the budget refills only slowly, so a faulty replica cannot have the store sent again and again.
+The server handles one request of each peer at a time, and waits after each response. Only a few
+further requests are kept until then. Each peer also has a budget of bytes, which suffices to copy
+the store twice and to follow its changes. Beyond that the budget refills only slowly, so a faulty
+replica cannot have the store sent again and again.
 """
 
 import asyncio
 import time
+from collections import deque
 from collections.abc import Callable, Collection
 
 from quorate.kernel import Message, NodeId
-from quorate.store.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces, Pieces
+from quorate.store.api.pbft.state_chunk_messages import PATHS_MAX, REQUESTS_MAX, FetchPieces, Pieces
 from quorate.store.replication.pbft.archive import Archive
-from quorate.store.replication.pbft.merkle import InnerNode, node_at
+from quorate.store.replication.pbft.merkle import DEPTH_MAX, DIGEST_BYTES, InnerNode, node_at
 
 RESPONSE_BYTES = 256 << 10
 """The size of a response beyond which no further piece is added."""
@@ -48,7 +50,7 @@ class _Reader:
         self.pinned = pinned  # the tree that it reads, which the archive may have dropped
         self.spent_bytes = 0.0
         self.requested_s = time.monotonic()
-        self.waiting: FetchPieces | None = None
+        self.waiting = deque[FetchPieces](maxlen=REQUESTS_MAX)
         self.delay: asyncio.TimerHandle | None = None
 
 
@@ -106,20 +108,23 @@ class PieceServer:
         }
 
     def on_request(self, peer: NodeId, request: FetchPieces) -> None:
-        """Respond now or after the current delay, unless a later request replaces this one."""
+        """Respond now or in turn, unless too many later requests arrive before then."""
         reader = self._replicas.get(peer) or self._clients.get(peer)
         if reader is None:
             return self._tell(peer, Pieces(request.id, ()))
-        reader.waiting = request
+        # A faulty peer could otherwise make each waiting request as large as a frame.
+        paths = request.paths[:PATHS_MAX]
+        if len(request.root) > DIGEST_BYTES or max(map(len, paths), default=0) > DEPTH_MAX:
+            paths = ()
+        reader.waiting.append(FetchPieces(request.id, request.root[:DIGEST_BYTES], paths))
         if reader.delay is None:
             self._respond(peer, reader)
 
     def _respond(self, peer: NodeId, reader: _Reader) -> None:
-        request = reader.waiting
-        reader.waiting = None
         reader.delay = None
-        if request is None:
+        if not reader.waiting:
             return
+        request = reader.waiting.popleft()
         began = time.monotonic()
         if peer in self._replicas:
             reader.pinned = self._archive.find(request.root) or reader.pinned
@@ -130,9 +135,9 @@ class PieceServer:
         reader.requested_s = began
         pieces: tuple[bytes, ...] = ()
         if tree and tree.digest == request.root and self.may_send(reader.spent_bytes, budget):
-            pieces = self.read(tree, request.paths[:PATHS_MAX])
+            pieces = self.read(tree, request.paths)
             reader.spent_bytes += REQUEST_BYTES
-        self._tell(peer, Pieces(request.id, pieces))
+        self._tell(peer, Pieces(request.id, pieces, REQUESTS_MAX))
         size = sum(map(len, pieces))
         reader.spent_bytes += size
         self.sent_bytes += size
