@@ -165,7 +165,10 @@ def test_a_new_process_receives_less_than_the_size_of_the_store(database: Any) -
         nonlocal received
         results = await execute(*args)
         received += sum(
-            len(it.get_value(0, 0) or b"") for it in results if it.ntuples and it.nfields
+            len(it.get_value(row, 0) or b"")
+            for it in results
+            if it.nfields
+            for row in range(it.ntuples)
         )
         return results
 

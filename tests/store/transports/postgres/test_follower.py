@@ -328,10 +328,10 @@ async def test_an_interruption_ends_the_upload_of_a_snapshot(world: World) -> No
     setup = await started()
     with (
         mock.patch.object(snapshots, "is_chosen", return_value=True),
-        mock.patch.object(Tables, "write_part", side_effect=Unavailable("lost")),
+        mock.patch.object(Tables, "write_parts", side_effect=Unavailable("lost")),
     ):
         setup.write(PUT)
-        assert await setup.requests() == ["exchange", "write_part", "close"]
+        assert await setup.requests() == ["exchange", "write_parts", "close"]
     # The upload has skipped a part, and would otherwise be published without it.
     await setup.attach()
     assert "publish" not in setup.table.requests

@@ -3,6 +3,7 @@
 from typing import Any
 from unittest import mock
 
+from quorate._util.transfer_window import TransferWindow
 from quorate.store.api import messages
 from quorate.store.state.state_machine import StateMachine
 from quorate.store.transports.postgres import (
@@ -33,7 +34,7 @@ async def test_a_restored_store_is_independent_and_has_small_limits(world: World
     table: Any = LocalTable()
     with mock.patch.object(snapshots, "HISTORY_CHANGES", 2):
         await snapshots.create_store(table, original, None)
-    machine = (await snapshots.load(table, table.tables.head)).machine
+    machine = (await snapshots.load(table, table.tables.head, TransferWindow())).machine
     assert machine.store_id > former_id
     assert (machine.slot, machine.members, len(machine.sessions)) == (0, b"", 0)
     assert limits_of(machine) == (snapshots.QUOTA_BYTES, 2, snapshots.HISTORY_BYTES)

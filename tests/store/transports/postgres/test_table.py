@@ -48,7 +48,7 @@ def run(request: pytest.FixtureRequest, database: Any) -> Callable[[Story], None
 async def create(table: LogTable) -> None:
     assert not await table.create(1, 1, EPOCH, 0, GRACE_MS, 1)  # a part is missing
     for writer in (1, 2):
-        await table.write_part(SnapshotId(0, writer), 0, b"first")
+        await table.write_parts(SnapshotId(0, writer), 0, [b"first"])
         assert await table.create(writer, 1, EPOCH, 0, GRACE_MS, 1) == (writer == 1)
 
 
@@ -144,7 +144,7 @@ def test_a_snapshot_keeps_recent_entries_up_to_a_size(run: Callable[[Story], Non
         async def count_after_snapshot(slot: int, kept_ms: int, kept_entries: int) -> int:
             snapshot = SnapshotId(slot, 10 + slot)
             kept_bytes = kept_entries * len(rows[0].entry)
-            await table.write_part(snapshot, 0, b"state")
+            await table.write_parts(snapshot, 0, [b"state"])
             await table.publish(snapshot, 1, rows[slot - 1].chain, kept_ms, kept_bytes)
             return max([len((await table.exchange(after)).rows) for after in range(5)])
 
@@ -163,7 +163,7 @@ def test_only_a_complete_snapshot_of_this_log_is_published(run: Callable[[Story]
         chains = [EPOCH, *(row.chain for row in (await table.exchange(0)).rows)]
 
         async def publish(slot: int, writer: int, parts: int = 1, chain: int = 0) -> int:
-            await table.write_part(SnapshotId(slot, writer), 0, b"\0state")
+            await table.write_parts(SnapshotId(slot, writer), 0, [b"\0state"])
             await table.publish(SnapshotId(slot, writer), parts, chain or chains[slot], 0, 0)
             return (await head_of(table)).snapshot_writer
 
@@ -174,10 +174,38 @@ def test_only_a_complete_snapshot_of_this_log_is_published(run: Callable[[Story]
         assert await publish(3, 14) == 14
         assert (await head_of(table)).is_intact
         kept = [SnapshotId(0, 1), SnapshotId(2, 12), SnapshotId(3, 14)]
-        assert [await table.read_part(id, 0) for id in kept] == [None, b"\0state", b"\0state"]
+        assert [await table.read_parts(id, 0, 1) for id in kept] == [[], *[[b"\0state"]] * 2]
         assert [len((await table.exchange(after)).rows) for after in (1, 2)] == [0, 2]
         move()
         assert await publish(4, 15) == 14
         assert not (await head_of(table)).is_intact
+
+    run(story)
+
+
+def test_parts_are_written_and_read_in_groups(run: Callable[[Story], None]) -> None:
+    async def story(table: LogTable, _: object) -> None:
+        id, parts = SnapshotId(1, 7), [b"\0'{a}", b"", b"c" * 100_000, b"d", b"e"]
+        await table.write_parts(id, 0, parts[:3])
+        await table.write_parts(id, 3, parts[3:])
+        assert await table.read_parts(id, 1, 3) == parts[1:4]
+        assert await table.read_parts(id, 3, 9) == parts[3:]
+
+    run(story)
+
+
+def test_flushed_rows_are_read_up_to_a_slot_and_a_size(run: Callable[[Story], None]) -> None:
+    """Each entry has 7 bytes. The fifth is not flushed."""
+
+    async def story(table: LogTable, _: object) -> None:
+        for _slot in range(4):
+            await append(table)
+        rows = (await table.exchange(0)).rows
+        assert await table.append(Append(b"\0'entry", EPOCH)) == 5
+        assert await table.read_rows(2, 3, 100) == rows[1:3]
+        assert await table.read_rows(2, 9, 100) == rows[1:]
+        assert await table.read_rows(1, 9, 8) == rows[:2]
+        assert await table.read_rows(1, 9, 1) == rows[:1]
+        assert await table.read_rows(0, 9, 100) == []
 
     run(story)

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from quorate._util import clock
+from quorate._util.transfer_window import TransferWindow
 from quorate.store.api.errors import IncompatibleVersion, RequestFailed
 from quorate.store.api.messages import Result, Write
 from quorate.store.api.store_format import FORMAT, RELEASE
@@ -22,6 +23,7 @@ from quorate.store.transports.postgres.store_copy import CopyDamaged, StoreCopy
 from quorate.store.transports.postgres.table import (
     Append,
     Head,
+    LogRow,
     LogTable,
     StoreMissing,
     TablesLocked,
@@ -30,6 +32,9 @@ from quorate.store.transports.postgres.table import (
 from quorate.store.transports.target import Failover, StoreAccess
 
 log = logging.getLogger("quorate")
+
+READ_BYTES = 1 << 20
+"""How much of the log an exchange reads. A process that loads the store reads no less at once."""
 
 Outcomes = list[list[Result] | RequestFailed]
 
@@ -136,13 +141,14 @@ class LogReader:
         """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
         is_loading = False
         resumed_chain = None
+        window = TransferWindow()
         while True:
             head = self._check(tail, is_loading)
             if self._must_change_epoch(head):
                 self.on_interruption()
             change = None
             if (copy := self.copy) is None:
-                await self._load(table, head)
+                await self._load(table, head, window)
                 is_loading = True
             elif self._apply(copy, head, tail):
                 is_loading = False
@@ -157,6 +163,9 @@ class LogReader:
                     resumed_chain = head.chain
                     resumption = epochs.resumption(head, copy.machine, self.clock.now_max_ms)
                     await table.resume(resumption, head.chain)
+            elif is_loading and (rows := await self._read_ahead(table, head, window)):
+                tail = Tail(head, rows)
+                continue
             tail = await self.exchange(table, change)
 
     async def expire_leases(self, table: LogTable) -> None:
@@ -295,8 +304,22 @@ class LogReader:
         self.on_batch()
         return machine.slot == head.slot
 
-    async def _load(self, table: LogTable, head: Head) -> None:
-        self.copy = await snapshots.load(table, head)
+    async def _read_ahead(
+        self, table: LogTable, head: Head, window: TransferWindow
+    ) -> list[LogRow]:
+        """Read a window of the entries between the copy and the latest one."""
+        # The latest entry is left to an exchange, which reads it together with a head. Behind a
+        # pooler, these rows may already come from a server whose log differs from this head.
+        if self.copy is None or self.copy.machine.slot + 1 >= head.slot:
+            return []
+        departure = window.depart()
+        size_bytes = max(window.size_bytes, READ_BYTES)
+        rows = await table.read_rows(self.copy.machine.slot + 1, head.slot - 1, size_bytes)
+        window.arrive(departure, sum(len(row.entry) for row in rows))
+        return rows
+
+    async def _load(self, table: LogTable, head: Head, window: TransferWindow) -> None:
+        self.copy = await snapshots.load(table, head, window)
         if self.copy is None:
             latest = (await table.exchange(None, flush=False)).head
             if latest is None or latest.snapshot_writer == head.snapshot_writer:

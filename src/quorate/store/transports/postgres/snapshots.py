@@ -13,6 +13,7 @@ from collections.abc import Iterator
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.transfer_window import WINDOW_PARTS_MAX, TransferWindow
 from quorate._util.type_preparation import prepared
 from quorate.store.api.limits import STORE_BYTES_MAX
 from quorate.store.state import state_machine
@@ -68,13 +69,25 @@ class SnapshotUpload:
         header, chunks = self._stack.enter_context(machine.snapshot())
         self._remaining: Iterator[object] = itertools.chain([(chain, epoch, header)], chunks)
 
-    async def write_next(self, table: LogTable) -> bool:
-        """Write one part. Returns False if there was none left."""
-        part = next(self._remaining, None)
-        if part is None:
+    async def write_next(self, table: LogTable, window: TransferWindow | None = None) -> bool:
+        """Write one part, or a window of them. Returns False if there was none left.
+
+        A connection has one request in flight, so one that also serves calls must use no window.
+        """
+        window = window or TransferWindow()
+        parts: list[bytes] = []
+        size_bytes = 0
+        for part in itertools.islice(self._remaining, WINDOW_PARTS_MAX):
+            parts.append(zlib.compress(state_machine.encode(part), 1))
+            size_bytes += len(parts[-1])
+            if size_bytes >= window.size_bytes:
+                break
+        if not parts:
             return False
-        await table.write_part(self.id, self.parts, zlib.compress(state_machine.encode(part), 1))
-        self.parts += 1
+        departure = window.depart()
+        await table.write_parts(self.id, self.parts, parts)
+        window.arrive(departure, size_bytes, len(parts))
+        self.parts += len(parts)
         return True
 
     async def publish(self, table: LogTable) -> None:
@@ -91,18 +104,28 @@ class SnapshotUpload:
         self._stack.close()
 
 
-async def load(table: LogTable, head: Head) -> StoreCopy | None:
+async def load(table: LogTable, head: Head, window: TransferWindow) -> StoreCopy | None:
     """Load the current snapshot. Returns None if a part is missing, as after two newer ones."""
     id = SnapshotId(head.snapshot_slot, head.snapshot_writer)
+
+    async def read(first: int, count: int) -> list[bytes]:
+        departure = window.depart()
+        parts = await table.read_parts(id, first, count)
+        window.arrive(departure, sum(map(len, parts)), len(parts))
+        return parts if len(parts) == count else []
+
     try:
-        if (data := await table.read_part(id, 0)) is None:
+        if not (parts := await read(0, 1)):
             return None
-        chain, epoch, header = _decode_first_part(zlib.decompress(data))
+        chain, epoch, header = _decode_first_part(zlib.decompress(parts[0]))
         restorer = Restorer(header)
-        for part in range(1, head.snapshot_parts):
-            if (data := await table.read_part(id, part)) is None:
+        loaded = 1
+        while (left := head.snapshot_parts - loaded) > 0:
+            if not (parts := await read(loaded, min(window.parts, left))):
                 return None
-            restorer.add(state_machine.decode_chunk(zlib.decompress(data)))
+            loaded += len(parts)
+            for data in parts:
+                restorer.add(state_machine.decode_chunk(zlib.decompress(data)))
     except (*DECODE_ERRORS, zlib.error) as error:
         raise newer_log(f"a snapshot that this version cannot decode ({error})") from None
     return StoreCopy(restorer.finish(), chain, epoch, head)
@@ -123,7 +146,8 @@ async def create_store(table: LogTable, machine: StateMachine, grace_s: float | 
     history.bytes_max = HISTORY_BYTES
     history.trim()
     with contextlib.closing(SnapshotUpload(machine, epoch, epoch)) as upload:
-        while await upload.write_next(table):
+        window = TransferWindow()
+        while await upload.write_next(table, window):
             pass
     grace_ms = int(1000 * (grace_s or epochs.GRACE_S))
     return await table.create(

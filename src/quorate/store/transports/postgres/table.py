@@ -6,7 +6,7 @@ it with a model.
 
 import hashlib
 import struct
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from typing import NamedTuple, Protocol
 
 import msgspec
@@ -206,11 +206,17 @@ class LogTable(Protocol):
     async def clock_ms(self) -> int:
         """Read the database's wall clock."""
 
-    async def write_part(self, snapshot: SnapshotId, part: int, data: bytes) -> None:
-        """Save a part of a snapshot."""
+    async def write_parts(self, snapshot: SnapshotId, first: int, parts: Sequence[bytes]) -> None:
+        """Save consecutive parts of a snapshot."""
 
-    async def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
-        """Read a part of a snapshot. Returns None if it has been deleted."""
+    async def read_parts(self, snapshot: SnapshotId, first: int, count: int) -> list[bytes]:
+        """Read consecutive parts of a snapshot, without those that have been deleted."""
+
+    async def read_rows(self, first: int, last: int, size_bytes: int) -> list[LogRow]:
+        """Read the flushed entry at `first`, and up to `size_bytes` of later ones through `last`.
+
+        Returns nothing if the first entry has been deleted.
+        """
 
     async def create(
         self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int

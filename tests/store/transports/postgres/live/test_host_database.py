@@ -129,13 +129,13 @@ def test_a_client_that_stops_reading_holds_neither_a_lock_nor_a_snapshot(
         with contextlib.closing(
             await open_table(PostgresUrl.parse(role_url(database)), False)
         ) as table:
-            reading = asyncio.create_task(table.read_part(snapshots.SnapshotId(1, 1), 0))
+            reading = asyncio.create_task(table.read_parts(snapshots.SnapshotId(1, 1), 0, 1))
             await asyncio.sleep(0)  # it sends the request, and then the event loop is blocked
             sending = f"SELECT pid, backend_xmin {OF_ROLE} AND wait_event = 'ClientWrite'"
             [(pid, xmin)] = wait_until(lambda: database.sql(sending))
             locks = database.sql(f"SELECT 1 FROM pg_locks WHERE pid = {pid} AND relation > 0")
             assert (xmin, locks) == (None, [])
-            assert len(await reading or b"") == 50_000_000
+            assert [*map(len, await reading)] == [50_000_000]
 
     with mock.patch.object(connection, "SILENCE_S", HANG_S):
         asyncio.run(main())

@@ -134,11 +134,19 @@ class Tables:
             rows = [self.log[slot][0] for slot in range(after + 1, last + 1)]
         return Tail(replace(self.head, clock_ms=self.clock_ms()), rows, appended)
 
-    def write_part(self, snapshot: SnapshotId, part: int, data: bytes) -> None:
-        self.parts[snapshot, part] = data
+    def write_parts(self, snapshot: SnapshotId, first: int, parts: list[bytes]) -> None:
+        self.parts.update(((snapshot, part), data) for part, data in enumerate(parts, first))
 
-    def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
-        return self.parts.get((snapshot, part))
+    def read_parts(self, snapshot: SnapshotId, first: int, count: int) -> list[bytes]:
+        keys = ((snapshot, part) for part in range(first, first + count))
+        return [self.parts[key] for key in keys if key in self.parts]
+
+    def read_rows(self, first: int, last: int, size_bytes: int) -> list[LogRow]:
+        if self.head is None or first not in self.log:
+            return []
+        slots = range(first, min(last, self.head.slot) + 1)
+        end = self.log[first][1] + size_bytes
+        return [self.log[it][0] for it in slots if it in self.log and self.log[it][1] < end]
 
     def create(
         self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int
