@@ -143,12 +143,12 @@ async def test_a_restore_fails_if_a_program_has_deleted_its_entries(site: Site) 
         await delete_segments()
         await asyncio.sleep(1)
 
-    async def open_and_write(*args: Any) -> bool:
+    async def open_and_write(*args: Any, **options: Any) -> bool:
         if args[1].key == site.log.head_key:
             site.intercept_once(MachineLog, "_delete_segments", pause_before_the_last_step)
             opening.append(asyncio.create_task(site.open()))
             await asyncio.sleep(0.5)
-        return await write_if(*args)
+        return await write_if(*args, **options)
 
     await deposit(await site.open())
     backup = await back_up(site)
@@ -216,7 +216,7 @@ def test_only_an_entry_without_commands_and_checkpoint_reports_a_full_store() ->
 
 
 @on_site
-async def test_a_snapshot_has_no_empty_part_and_a_replaced_writer_sends_only_one(
+async def test_a_snapshot_has_no_empty_part_and_a_replaced_writer_stops_at_once(
     site: Site,
 ) -> None:
     counter = await site.open_machine(Counter())
@@ -224,9 +224,10 @@ async def test_a_snapshot_has_no_empty_part_and_a_replaced_writer_sends_only_one
     site.patch(log, "VALUE_BYTES", 2)
     await store_snapshot(counter)
     assert await site.count("snapshots/0") == 2
-    chunks, origin = iter([b"12"] * 5), copy_of(counter).follower.origin
+    chunks, origin = iter([b"12"] * 50), copy_of(counter).follower.origin
     await site.log.write_snapshot("replaced", await site.manifest(), chunks, [], origin)
-    assert len(list(chunks)) == 3
+    assert len(list(chunks)) == 46  # it has looked at four parts
+    assert await site.count("snapshots/0") == 2
 
 
 @on_site
@@ -266,8 +267,8 @@ async def test_a_restore_copies_exactly_the_keys_of_its_backup_and_replaces_no_o
 
 @on_site
 async def test_a_restore_leaves_no_key_after_it_has_lost_its_marker(site: Site) -> None:
-    async def write_and_delete(*args: Any) -> bool:
-        succeeded = await write_if(*args)
+    async def write_and_delete(*args: Any, **options: Any) -> bool:
+        succeeded = await write_if(*args, **options)
         if await site.count():
             await site.client.delete_object("bank")
         return succeeded
