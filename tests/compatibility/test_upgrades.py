@@ -19,6 +19,7 @@ import quorate
 from campaigns.live_faults import check_logs
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.store.api.folder_layout import SOCKET
+from quorate.store.state.backup_file import read_backup
 from support.compatibility import shapes
 from support.compatibility.deployments import Broken, Cluster, Deployment
 from support.compatibility.next_release import (
@@ -30,7 +31,7 @@ from support.compatibility.next_release import (
 )
 from support.paths import SUPPORT, TESTS
 from support.servers.server import Database
-from support.waiting import wait_until
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -146,6 +147,40 @@ def test_a_cluster_is_upgraded_in_any_order(
         upgrade(cluster, order, new)
         raise_format(cluster, new)
         assert {report.format for report in cluster.settle().values()} == {NEXT_FORMAT}
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("protocol", NODES)
+def test_each_release_catches_up_from_the_other_and_backs_it_up(
+    protocol: str, old: Release, new: Release, tmp_path: Path
+) -> None:
+    """A replica is down until the others have truncated their logs. The store has 30 chunks."""
+
+    def back_up(release: Release) -> None:
+        file = tmp_path / f"backup {len([*tmp_path.glob('backup *')])}"
+        result = cluster.command(release, "backup", str(file), "--timeout", str(HANG_S))
+        assert result.returncode == 0, result.stderr
+        items = read_backup(file)[1].keyspace.items()
+        assert {key: item[0] for key, item in items if key in values} == values
+
+    def catch_up(release: Release) -> None:
+        cluster.stop_replica(last)
+        cluster.write_snapshots()
+        cluster.start_replica(last, release)
+        cluster.settle()
+
+    values = {b"large/%d" % number: os.urandom(130_000) for number in range(90)}
+    with old_cluster(tmp_path, protocol, old, new) as cluster:
+        *others, last = cluster.nodes
+        with quorate.Client(cluster.where, timeout=HANG_S) as client:
+            for key, value in values.items():
+                client.put(key, value)
+        back_up(new)
+        catch_up(new)
+        for node in others:
+            cluster.install(node, new)
+            back_up(old if node == others[-1] else new)
+        catch_up(old)
 
 
 @pytest.mark.nightly
