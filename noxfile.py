@@ -442,6 +442,11 @@ BENCHMARKS = {
     "service": Part("the path of a read or a write", script("peers"), speed("service", ETCD)),
     "sizing": Part("what a replica keeps for a client, a watch or a lock", speed("sizing")),
     "store": Part("the store or snapshots", speed("store")),
+    "transfers": Part(
+        "how a backup or a snapshot is sent, or how a replica joins. Needs root",
+        script("peers"),
+        record("transfers", "-m benchmarks.transfers []"),
+    ),
     "etcd-api": Part("etcd's API", script("peers"), speed("etcd-api", ETCD)),
     "etcd-watch": Part("watches", script("peers"), speed("etcd-watch", ETCD)),
     "outbox": Part("the outbox", record("outbox", "-m benchmarks.outbox []")),
