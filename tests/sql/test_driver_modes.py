@@ -186,6 +186,27 @@ def test_a_call_does_not_commit_the_earlier_statements_of_a_pipeline(postgres: D
 
 
 @pytest.mark.external
+def test_a_transaction_in_a_pipeline_can_be_retried(postgres: Database) -> None:
+    """A rival records the id after the receiver's snapshot, and the receiver fails to serialize.
+
+    Whether the server's responses arrive together is a matter of chance, hence the 30 rounds."""
+    with postgres.connect(autocommit=False) as db, postgres.connect(autocommit=False) as rival:
+        create_inbox(db)
+        db.commit()
+        db.isolation_level = psycopg.IsolationLevel.REPEATABLE_READ
+        with db.pipeline():
+            for id in map(str, range(30)):
+                db.execute("SELECT 1").fetchall()
+                assert record_once(rival, id)
+                rival.commit()
+                with pytest.raises(psycopg.errors.SerializationFailure):
+                    record_once(db, id)
+                db.rollback()
+                assert not record_once(db, id)
+                db.commit()
+
+
+@pytest.mark.external
 def test_a_pipeline_goes_on_after_an_optional_statement_is_rejected(
     postgres_server: Postgres,
 ) -> None:
