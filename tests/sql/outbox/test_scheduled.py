@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from quorate import InvalidType, InvalidValue, UsageError
+from quorate import AsyncClient, InvalidType, InvalidValue, UsageError
 from quorate.sql import Outbox, OutboxMessage, create_outbox
 from quorate.sql.connection import adapt, resolve
 from quorate.sql.outbox import schema
@@ -52,10 +52,10 @@ def cancel(shop: Shop, name: str) -> bool:
         return OUTBOX.cancel(shop.database, name)
 
 
-def enqueue(connection: Any) -> list[Any]:
+def enqueue(connection: Any, origin: str = "") -> list[Any]:
     """Do a relay's step, and return the payloads of all messages that are then due."""
     sql = adapt(connection)
-    sql.run(ScheduledTable(sql, OUTBOX.name).enqueue_due(10))
+    sql.run(ScheduledTable(sql, OUTBOX.name).enqueue_due(10, origin))
     due = sql.run(MessageTable(sql, OUTBOX.name).due(10))
     connection.commit()
     return [message.payload for message in due]
@@ -161,7 +161,7 @@ def test_a_cron_schedule_follows_its_time_zone_and_keeps_its_ids() -> None:
         assert database.execute("SELECT id FROM quorate_outbox").fetchall() == [(id,)]
 
 
-def deliveries(repetition: str | None, *, is_sent_again: bool = False) -> list[str]:
+def deliveries(repetition: str | None, shop: str = "", *, is_sent_again: bool = False) -> list[str]:
     """Return the ids of two occurrences in a new database. `repetition` replaces the stored one."""
 
     def at(now_s: float) -> Any:
@@ -176,10 +176,10 @@ def deliveries(repetition: str | None, *, is_sent_again: bool = False) -> list[s
             if is_sent_again:
                 OUTBOX.send(database, {}, repeat=10, name="customer-1")
         with at(10):
-            enqueue(database)
+            enqueue(database, shop)
         [following] = OUTBOX.scheduled(database)
         with at(20):
-            enqueue(database)
+            enqueue(database, shop)
         ids = [message.id for message in OUTBOX.waiting(database)]
         assert ids[1:] == [following.id]
         return ids
@@ -191,7 +191,7 @@ def test_repeating_messages_of_two_databases_have_different_ids(
     repetition: str | None, is_sent_again: bool
 ) -> None:
     """Two shops use the same names and times, and one receiver drops duplicates by their ids."""
-    north, south = (deliveries(repetition, is_sent_again=is_sent_again) for _ in range(2))
+    north, south = (deliveries(repetition, shop, is_sent_again=is_sent_again) for shop in "ns")
     assert len({*north, *south}) == 4
 
 
@@ -200,6 +200,39 @@ def test_the_ids_follow_from_the_stored_row(is_sent_again: bool) -> None:
     """After a failover has lost a relay's step, any later version must derive the same id again."""
     ids = deliveries('{"interval_s":10.0,"series":"a"}', is_sent_again=is_sent_again)
     assert ids[0] == "d920d1bf-6da3-5997-8a73-362c7f0d275c"
+
+
+def test_a_message_of_an_earlier_release_keeps_its_id_if_a_failover_loses_the_first_step() -> None:
+    """The row is set back after its first delivery, so the relay delivers that occurrence again.
+
+    Each shop has an identical row, and only another namespace or another store."""
+
+    async def scenario(_: World, shop: Shop) -> str:
+        ids = []
+
+        async def receive(message: OutboxMessage) -> None:
+            ids.append(message.id)
+
+        shop.send({}, repeat=DAY_S, name="customer-1")
+        shop.relay("a", receive)
+        for _attempt in range(2):
+            with shop.database:
+                shop.database.execute(
+                    f"UPDATE {schema.SCHEDULED} SET repetition = ?, created = 0, scheduled = 0, "
+                    "due = 0",
+                    ['{"interval_s":86400.0}'],
+                )
+            await asyncio.sleep(3)
+        first, repeated = ids
+        assert first == repeated
+        return first
+
+    def id_in(namespace: str, seed: int) -> str:
+        client = partial(AsyncClient, namespace=namespace)
+        with mock.patch("support.sql.outbox.shop.AsyncClient", client):
+            return simulate(scenario, seed)
+
+    assert len({id_in("north", 0), id_in("south", 0), id_in("north", 1)}) == 3
 
 
 def test_the_time_of_a_repeating_message_is_in_its_zone() -> None:
