@@ -92,6 +92,29 @@ def test_a_requested_wait_does_not_count_towards_the_age_of_the_backlog(key: str
     simulate(scenario)
 
 
+def test_a_wait_that_has_ended_between_two_relays_does_not_count_either() -> None:
+    """The wait ends after 20 s, and the next relay starts after 22 s. Its delivery is slow."""
+
+    async def scenario(world: World, shop: Shop) -> None:
+        async def receive(message: OutboxMessage) -> None:
+            if not message.failures:
+                raise RetryAfter(20)
+            await asyncio.sleep(30)
+
+        shop.send("first", "tenant")
+        sent_s = time.time()
+        shop.relay("a", receive)
+        await asyncio.sleep(3)
+        world.host("a").crash()
+        await asyncio.sleep(19)
+        shop.relay("b", receive)
+        await asyncio.sleep(4)
+        [status] = await shop.statuses()
+        assert status.oldest - sent_s == pytest.approx(20, abs=1.5)
+
+    simulate(scenario)
+
+
 @pytest.mark.parametrize("name", driver_cases(["psycopg-cursor", "pymysql", "pymysql-mysql"]))
 def test_each_server_leaves_a_waiting_key_out_of_the_age(
     name: str, request: pytest.FixtureRequest
