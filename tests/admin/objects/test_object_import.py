@@ -347,6 +347,17 @@ def test_a_file_must_be_saved_as_utf_8(tmp_path: Path, encoding: str) -> None:
     assert "Zoë" in encode_export(read_export(file)).decode()
 
 
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be", "utf-32-le"])
+def test_another_encoding_is_noticed_without_a_byte_order_mark(
+    tmp_path: Path, encoding: str
+) -> None:
+    """The export has only ASCII characters, so each of its bytes is valid in UTF-8 too."""
+    file = tmp_path / "bank.json"
+    file.write_text(encode_export(EXPORT).decode("ascii"), encoding)
+    with pytest.raises(UsageError, match="UTF-8"):
+        read_export(file)
+
+
 def test_a_value_that_does_not_fit_the_schema_is_rejected(tmp_path: Path) -> None:
     """Every running program would fail on a balance that is text."""
     file = tmp_path / "bank.json"

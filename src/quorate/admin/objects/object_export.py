@@ -171,7 +171,8 @@ def read_export(path: Path) -> Export:
     with explain_os_errors(f"cannot read {path}"):
         data = read_file(path, EXPORT_BYTES_MAX)
     try:
-        text = data.decode("utf-8-sig")
+        # Without a byte order mark, UTF-16 is valid UTF-8 with a zero beside each ASCII character.
+        text = data.replace(b"\0", b"\xff").decode("utf-8-sig")
         check_json_depth(text, EXPORT_DEPTH_MAX)
         # Unlike msgspec, this parser names the line of a mistake, and shows repeated keys.
         outline = json.loads(text, object_pairs_hook=_outline, parse_int=str, parse_float=str)
