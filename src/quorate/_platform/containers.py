@@ -20,7 +20,9 @@ LAUNCHERS = frozenset(
     {"tini", "tini-static", "docker-init", "dumb-init", "catatonit", "podman-init", "uv"}
 )
 """Programs that only start the command of a container, and wait for it."""
-SHELLS = frozenset({"sh", "ash", "bash", "dash", "ksh", "mksh", "zsh"})
+SHELLS = frozenset(
+    {"sh", "ash", "bash", "rbash", "dash", "ksh", "ksh93", "mksh", "zsh", "csh", "tcsh", "fish"}
+)
 """One of these runs the shell form of Docker's `CMD`, or a container's entry script."""
 
 
@@ -74,7 +76,7 @@ def _runs_script(pid: int) -> bool:
         return False
     for word in words:
         if not word.startswith(("-", "+")):
-            return word != "/dev/stdin"
+            return word not in ("/dev/stdin", "/dev/fd/0", "/proc/self/fd/0")
         if re.fullmatch(r"-\w*s\w*", word):  # the other words are arguments for the commands
             return False
         if re.fullmatch(r"[-+]\w*[oO]|--rcfile|--init-file", word):

@@ -384,6 +384,7 @@ CONTAINERS = {
     "stdin with options": (["bash", "-eo", "pipefail"], False),
     "stdin with arguments": (["sh", "-s", "production"], False),
     "stdin by its name": (["sh", "/dev/stdin"], False),
+    "stdin by its number": (["sh", "/dev/fd/0"], False),
     "stdin below a shell": (["sh", "-c", "sh; true"], False),
     "other program": (["sh", "-c", "xargs -a /dev/null ./entry; true"], False),
     "editor": (python(f"os.system({SCRIPT!r})"), False),  # a shell below a Python server
