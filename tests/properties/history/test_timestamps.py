@@ -1,6 +1,7 @@
 """The times in a file decide the order of its entries, or a warning says that they do not."""
 
 import json
+import warnings
 from pathlib import Path
 from typing import Any
 
@@ -65,12 +66,35 @@ def test_a_time_that_is_not_used_is_named(file: Path, field: str, form: Any, wri
         read_history(file)
 
 
-def test_the_command_names_it_beside_json_too(
-    file: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_the_command_names_it_in_json_too(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     file.write_text(as_json(lines("ts", int)))
     run(["check-history", str(file), "--model", "register", "--json"])
-    assert "'ts'" in capsys.readouterr().err
+    printed = capsys.readouterr()
+    assert "'ts'" in printed.err
+    assert "'ts'" in json.loads(printed.out)["ignored_times"]
+
+    file.write_text(as_json(lines("time", int)))
+    run(["check-history", str(file), "--model", "register", "--json"])
+    assert "ignored_times" not in json.loads(capsys.readouterr().out)
+
+
+def test_a_loop_over_files_is_warned_of_each(tmp_path: Path) -> None:
+    """By default, Python shows a warning from one line only once."""
+    with warnings.catch_warnings(record=True, action="default") as shown:
+        for file in tmp_path / "monday", tmp_path / "tuesday":
+            file.write_text(as_json(lines("ts", int)))
+            read_history(file)
+    assert len(shown) == 2
+
+
+@pytest.mark.parametrize("form", ["{time} {line}", "INFO [{time}] {line}", "{line}\t{time}"])
+@pytest.mark.parametrize("time", ["10:00:0{}.25", "177261840{}.25"])
+def test_a_time_beside_the_columns_of_a_log_is_named(file: Path, form: str, time: str) -> None:
+    columns = "{process}\t:{type}\t:{f}\t{value}"
+    logged = (form.format(time=it["at"], line=columns.format(**it)) for it in lines("at", time))
+    file.write_text("\n".join(logged).replace("None", "nil"))
+    with pytest.warns(UserWarning, match="entry"):
+        read_history(file)
 
 
 @pytest.mark.filterwarnings("error")

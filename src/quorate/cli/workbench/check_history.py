@@ -93,7 +93,8 @@ def history_command(
     """
     began = time.perf_counter()
     known = find_model(model, initial) if model else None
-    entries = _read(history, independent)  # read only once, because the file may be a pipe
+    entries = read_entries(history, independent)  # read only once, because the file may be a pipe
+    _warn_of_order(entries, ignored := ignored_times(entries))
     known, operations = _adapted(known, recorded := operations_of(entries))
 
     if sequential:
@@ -107,7 +108,7 @@ def history_command(
     result = _unknown_if_vacuous(result)
 
     if json:
-        _print_json(result, began)
+        _print_json(result, began, ignored)
     else:
         print(report(result, terminal.width(), None if everything else LAST))
         ends = None if timeout is None else began + timeout
@@ -115,17 +116,15 @@ def history_command(
     return EXIT_CODES[result.verdict]
 
 
-def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
-    """Read the entries of a history, and warn if it is unclear how to order them."""
-    entries = read_entries(history, independent)
-    if warning := ignored_times(entries):
-        terminal.warn(f"quorate: {warning}")
+def _warn_of_order(entries: Sequence[Entry], ignored: str) -> None:
+    """Warn if it is unclear how to order the entries. `ignored` names the times that are unused."""
+    if ignored:
+        terminal.warn(f"quorate: {ignored}")
     elif not isinstance(positions([(entry.process, entry.time) for entry in entries]), range):
         terminal.warn(
             "quorate: ordering operations by timestamp, not by line: if clients ran on several "
             "hosts, the verdict is only as reliable as their clocks"
         )
-    return entries
 
 
 def _adapted(
@@ -194,9 +193,11 @@ def _unknown_if_vacuous(result: LinearizabilityResult) -> LinearizabilityResult:
     return msgspec.structs.replace(result, verdict="unknown", reason=why)
 
 
-def _print_json(result: LinearizabilityResult, began: float) -> None:
+def _print_json(result: LinearizabilityResult, began: float, ignored: str) -> None:
     seconds = time.perf_counter() - began
     data = to_json_value(_with_sets_in_order(msgspec.to_builtins(result)))
+    if ignored:  # a program that reads the verdict does not see stderr
+        data["ignored_times"] = ignored
     terminal.print_json(data | {"seconds": seconds})
 
 

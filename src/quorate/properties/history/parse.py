@@ -30,8 +30,9 @@ from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.entries import Entry, operations_of, pair_entries
 from quorate.properties.history.models import RecordedOperation
 from quorate.properties.history.timestamps import (
-    DATE_AND_TIME,
+    STAMP,
     field_with_time,
+    is_time,
     to_number,
     why_times_are_ignored,
 )
@@ -64,7 +65,8 @@ def read_history(
     """
     entries = read_entries(path, independent)
     if warning := ignored_times(entries):
-        warnings.warn(warning, stacklevel=2)
+        # Python shows the same text only once, so without the path a second file would be silent.
+        warnings.warn(f"{path}: {warning}", stacklevel=2)
     return operations_of(entries)
 
 
@@ -202,7 +204,7 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
                 entries = [*_of_line(line, in_log)] if line.strip() else []
                 at = end + 1
             # The times in front of a log's lines matter only if they contradict their order.
-            if entries and (found := DATE_AND_TIME.search(_ENTRY_START.split(line, 1)[0])):
+            if entries and (found := STAMP.search(_ENTRY_START.split(line, 1)[0])):
                 if found[0] < stamp and entries[0].time is None:
                     where = "in front of it that is earlier than that of the entry before"
                     entries[0] = msgspec.structs.replace(entries[0], unread_time=where)
@@ -284,7 +286,10 @@ def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
         if len(values) != 1:
             raise ValueError(f"expected one value, got {len(values)}")
         value = values[0]
-    yield _entry({"process": process, "type": kind, "f": name, "value": value})
+    entry = _entry({"process": process, "type": kind, "f": name, "value": value})
+    if any(map(is_time, ignored[1].split("\t"))):
+        entry = msgspec.structs.replace(entry, unread_time="after its value")
+    yield entry
 
 
 def _of_map(form: Any) -> Iterator[Entry]:

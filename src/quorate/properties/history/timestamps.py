@@ -10,7 +10,12 @@ from typing import Any
 
 from quorate.properties.history.edn import Tagged
 
-DATE_AND_TIME = re.compile(r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d[\d:.,]*")
+STAMP = re.compile(
+    r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d[\d:.,]*"
+    r"|\b\d\d:\d\d:\d\d[\d.,]*"
+    r"|\b1\d{9}(\.\d+|(\d{3}){0,3})\b"
+)
+"""Finds a date and time, a time of day, or a Unix time in seconds or a smaller unit."""
 UNIX_TIME_MIN = 10**9
 """A number from here on is probably a time since 1970, in seconds or in a smaller unit."""
 _DECIMAL = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d{1,3})?")
@@ -81,7 +86,12 @@ def field_with_time(fields: Mapping[str, Any]) -> str:
             return name
         words = re.findall(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+", name)
         is_named = any(_TIME_WORD.fullmatch(word.lower()) for word in words)
-        is_dated = isinstance(value, str) and DATE_AND_TIME.match(value)
-        if value is not None and (is_named or is_dated or (to_number(value) or 0) >= UNIX_TIME_MIN):
+        if value is not None and (is_named or is_time(value)):
             return name
     return ""
+
+
+def is_time(value: Any) -> bool:
+    """Return whether a value seems to be a time, even without a name that says so."""
+    is_stamp = isinstance(value, str) and STAMP.match(value) is not None
+    return is_stamp or (to_number(value) or 0) >= UNIX_TIME_MIN
