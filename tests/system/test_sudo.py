@@ -5,6 +5,7 @@ Only root can act as two users. For any other user, these tests show that nothin
 
 import os
 import pwd
+import socket
 import subprocess
 import sys
 import tempfile
@@ -15,6 +16,7 @@ from typing import Any
 import pytest
 
 from quorate import Client, FenceMiddleware, cli
+from quorate._platform import local_sockets
 from quorate.admin.backups.backup import save_store
 from quorate.sql import FileDirectory
 from quorate.store.state.state_machine import StateMachine
@@ -66,6 +68,9 @@ def serve(**user: Any) -> str:
         "init 127.0.0.1:1 --dir deep/cluster",
         "restore {backup} ./folder",
         "restore {backup} ./cluster 127.0.0.1:1",
+        "lab start paxos --dir labs/paxos",
+        "simulate paxos --seed 1 --trace run.json",
+        "simulate paxos --seed 1 --trace run.mmd",
     ],
 )
 def test_what_a_command_creates_belongs_to_the_owner(command: str, tmp_path: Path) -> None:
@@ -80,6 +85,50 @@ def test_what_a_program_creates_belongs_to_the_owner(home: Path) -> None:
     files.install()
     files.begin("one").write("2026/report", b"")
     assert of_others() == []
+
+
+def test_a_directory_that_is_renamed_to_a_new_one_is_not_given_away(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """The owner may rename root's private directory at any time, as here right after `mkdir`."""
+    os.mkdir("private", 0o700)
+    Path("private/ca.key").touch()
+    mkdir = os.mkdir
+
+    def create_and_swap(*arguments: Any, **options: Any) -> None:
+        mkdir(*arguments, **options)
+        os.rename("private", "fences")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "mkdir", create_and_swap)
+        FenceMiddleware(print, "fences")
+    assert Path("fences/ca.key").parent.stat().st_uid == os.geteuid()
+
+
+def test_a_file_that_is_renamed_to_a_new_socket_is_not_given_away(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    Path("ca.key").touch(0o600)
+    bind = socket.socket.bind
+
+    def bind_and_swap(listener: socket.socket, name: str) -> None:
+        bind(listener, name)
+        os.rename("ca.key", name)
+
+    monkeypatch.setattr(socket.socket, "bind", bind_and_swap)
+    local_sockets.listen_for_pings(Path("ping")).close()
+    assert Path("ping").stat().st_uid == os.geteuid()
+
+
+@pytest.mark.slow
+def test_the_owner_of_a_folder_cannot_keep_its_process_root(home: Path) -> None:
+    """The process stays root only if others keep the owner from reaching the folder."""
+    os.mkdir("store", 0o700)
+    os.chown("store", SERVICE.pw_uid, -1)
+    home.chmod(0 if IS_ROOT else 0o700)
+    enter = "from quorate._platform.processes import Path, enter_directory, user_id"
+    code = f"{enter}; enter_directory(Path('store')); print(user_id())"
+    assert int(subprocess.check_output([QUORATE[0], "-c", code])) == SERVICE.pw_uid
 
 
 def test_a_sticky_directory_is_for_all_users(home: Path) -> None:

@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from quorate._platform.ownership import StrPath, foreign_directory, hand_over
+from quorate._platform.ownership import StrPath, foreign_directory, hand_over, hand_over_directory
 
 if sys.platform == "win32":
     from quorate._platform import win32
@@ -62,13 +62,20 @@ def _create_in(directory: int, path: StrPath, flags: int, mode: int) -> int | No
     return fd
 
 
+def write_output(path: StrPath, content: str | bytes) -> None:
+    """Write bytes or UTF-8 text in place, as a shell's `>` does, so `path` may be a pipe."""
+    mode, encoding = ("wb", None) if isinstance(content, bytes) else ("w", "utf-8")
+    with open(path, mode, encoding=encoding, opener=open_descriptor) as file:
+        file.write(content)
+
+
 def create_directory(path: StrPath, mode: int = 0o777, dir_fd: int | None = None) -> None:
     """Create a directory like `os.mkdir`."""
     with foreign_directory(path, dir_fd) as directory:
         if directory is None:
             return os.mkdir(path, mode, dir_fd=dir_fd)
         os.mkdir(Path(path).name, mode, dir_fd=directory)
-        hand_over(Path(path).name, directory)
+        hand_over_directory(Path(path).name, directory)
 
 
 def create_directories(path: Path, mode: int = 0o777) -> None:

@@ -33,7 +33,7 @@ async def listen(protocol: Callable[[], asyncio.Protocol], path: Path) -> asynci
     if sys.platform == "win32":
         return await loopback_sockets.listen(protocol, path)
     server = await asyncio.get_running_loop().create_unix_server(protocol, path.name)
-    _hand_over(path.name)
+    ownership.hand_over_socket(path.name)
     return server
 
 
@@ -44,15 +44,9 @@ def listen_for_pings(path: Path) -> socket.socket:
     path.unlink(missing_ok=True)
     listener = socket.socket(socket.AF_UNIX)
     listener.bind(path.name)
-    _hand_over(path.name)
+    ownership.hand_over_socket(path.name)
     listener.listen()
     return listener
-
-
-def _hand_over(name: str) -> None:
-    with ownership.foreign_directory(name) as directory:
-        if directory is not None:
-            ownership.hand_over(name, directory)
 
 
 async def connect(protocol: asyncio.Protocol, path: Path) -> asyncio.Transport:

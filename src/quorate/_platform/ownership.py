@@ -11,7 +11,6 @@ import stat
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 StrPath = str | os.PathLike[str]
 
@@ -34,19 +33,20 @@ def foreign_directory(path: StrPath, dir_fd: int | None = None) -> Iterator[int 
         os.close(directory)
 
 
-def hand_over(name: str, directory: int, fd: int | None = None) -> None:
+def hand_over(name: str, directory: int, fd: int) -> None:
     """Give a new entry of a `foreign_directory` to its owner, or remove it and raise OSError.
 
-    With `fd`, the open file is given, even if the owner has put another one under its name.
+    The entry is open as `fd`. It is never given by its name, because the owner may by now have
+    renamed one of root's private files to that name.
     """
     assert sys.platform != "win32"
-    owner = os.fstat(directory)
-    at: dict[str, Any] = {"dir_fd": directory, "follow_symlinks": False} if fd is None else {}
-    entry = os.stat(name if fd is None else fd, **at)
+    owner, entry = os.fstat(directory), os.fstat(fd)
     if entry.st_uid != 0:  # the file system decides, as NFS does with `root_squash`
         return
     try:
-        os.chown(name if fd is None else fd, owner.st_uid, owner.st_gid, **at)
+        # The descriptor of a socket's file can only stand for its path.
+        opened = f"/proc/self/fd/{fd}" if stat.S_ISSOCK(entry.st_mode) else fd
+        os.chown(opened, owner.st_uid, owner.st_gid)
     except OSError as error:
         # In a container, root may lack the capability, or the owner may be unknown to it. It is
         # then one more user of a volume that its owner has opened to others.
@@ -55,6 +55,31 @@ def hand_over(name: str, directory: int, fd: int | None = None) -> None:
         (os.rmdir if stat.S_ISDIR(entry.st_mode) else os.unlink)(name, dir_fd=directory)
         why = f"root cannot give {name} to the owner of its directory; run this as that user"
         raise PermissionError(errno.EPERM, why) from error
+
+
+def hand_over_directory(name: str, directory: int) -> None:
+    """Like `hand_over`, for a new directory. One that has entries may be another, and is left."""
+    assert sys.platform != "win32"
+    fd = os.open(name, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=directory)
+    try:
+        if not os.listdir(fd):
+            hand_over(name, directory, fd)
+    finally:
+        os.close(fd)
+
+
+def hand_over_socket(name: str) -> None:
+    """Give a new socket to the owner of the working directory. Only Linux can open it for that."""
+    with foreign_directory(name) as directory:
+        if directory is None or sys.platform != "linux":
+            return
+        fd = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
+        try:
+            entry = os.fstat(fd)
+            if stat.S_ISSOCK(entry.st_mode) and entry.st_nlink == 1:
+                hand_over(name, directory, fd)
+        finally:
+            os.close(fd)
 
 
 def _is_foreign(directory: os.stat_result) -> bool:

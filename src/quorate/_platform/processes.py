@@ -109,13 +109,17 @@ def _can_run_as(owner: os.stat_result) -> bool:
     # In a container, root's Python may lie in /root, while the volume belongs to a user of the
     # host. As that user, this process would fail at its next import.
     assert sys.platform != "win32"
-    needed = os.__file__, __file__, sys.prefix, os.getcwd()
+    needed = os.__file__, __file__, sys.prefix
+    # The owner's own directories do not count, or a `chmod` would keep this process root.
+    here = Path.cwd()
+    top = next((it for it in reversed(here.parents) if it.stat().st_uid == owner.st_uid), here)
     group = os.getegid()
     try:
         os.setgroups([])
         os.setegid(owner.st_gid)
         os.seteuid(owner.st_uid)
-        return all(os.access(path, os.R_OK, effective_ids=True) for path in needed)
+        is_reachable = os.access(top.parent, os.X_OK, effective_ids=True)
+        return is_reachable and all(os.access(path, os.R_OK, effective_ids=True) for path in needed)
     except OSError:  # root lacks the capability
         return False
     finally:

@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._platform.files import write_output
 from quorate.kernel.effects import Effect, Send
 from quorate.kernel.events import TraceEvent
 from quorate.kernel.jsonl import lines
@@ -112,7 +113,7 @@ class Trace(msgspec.Struct, frozen=True):
         Args:
             path: The file. An existing one is replaced.
         """
-        path.write_bytes(lines(_TEXT, self.header, *self.records, *self.notes))
+        write_output(path, lines(_TEXT, self.header, *self.records, *self.notes))
 
 
 def digest(effects: tuple[Effect, ...]) -> str:

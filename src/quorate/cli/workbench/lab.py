@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Annotated
 
 from quorate._platform import shell
+from quorate._platform.files import create_directories, write_output
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors
 from quorate._util.parameters import Argument, Json, Option
@@ -71,9 +72,9 @@ def start_command(
             )
 
     with explain_os_errors(f"cannot write to {folder}"):
-        folder.mkdir(parents=True, exist_ok=True)
+        create_directories(folder)
         for path, text in files.items():
-            path.write_text(text, "utf-8")
+            write_output(path, text)
 
     if json:
         return terminal.print_json({"lab": lab.name, "files": list(map(str, files))})
@@ -135,7 +136,7 @@ def grade_command(
         _print_ending(report)
     if junit is not None:
         with explain_os_errors(f"cannot write {junit}"):
-            junit.write_bytes(report.to_junit())
+            write_output(junit, report.to_junit())
     return 0 if report.passed else 1
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._platform.files import write_output
 from quorate.properties.history.entries import Entry, operations_of
 from quorate.properties.history.models import RecordedOperation
 from quorate.properties.history.values import to_json_value
@@ -90,7 +91,7 @@ class Recorder:
         """
         with self._lock:
             lines = [msgspec.json.encode(_for_json(entry)) for entry in self._entries]
-        Path(path).write_bytes(b"".join(line + b"\n" for line in lines))
+        write_output(path, b"".join(line + b"\n" for line in lines))
 
 
 def _for_json(entry: Entry) -> Entry:

@@ -1,5 +1,6 @@
 """Plots of measurements. The same data always produces the same file."""
 
+import io
 from collections.abc import Iterator
 from contextlib import contextmanager
 from importlib.util import find_spec
@@ -9,6 +10,7 @@ from typing import Any
 lazy import matplotlib as mpl
 lazy from matplotlib.figure import Figure
 
+from quorate._platform.files import write_output
 from quorate._util.parameters import Option
 from quorate.errors import UsageError
 
@@ -41,5 +43,7 @@ def picture(path: Path, inches: tuple[float, float]) -> Iterator[Any]:
     """Yield a figure to draw on, and then save it in the format that `path`'s suffix names."""
     figure = Figure(figsize=inches, layout="constrained")
     yield figure
+    content, metadata = io.BytesIO(), {"Date": None} if path.suffix == ".svg" else None
     with mpl.rc_context({"svg.hashsalt": "quorate", "svg.fonttype": "none"}):
-        figure.savefig(path, metadata={"Date": None} if path.suffix == ".svg" else None)
+        figure.savefig(content, format=path.suffix[1:] or None, metadata=metadata)
+    write_output(path, content.getvalue())

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import msgspec
 
+from quorate._platform.files import write_output
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Trace
 from quorate.workbench.traces.chrome import chrome
@@ -82,6 +83,6 @@ def write_trace(
             if not name.endswith(FOR_READERS):
                 plain = build_diagram(trace, processes)
                 diagram = msgspec.structs.replace(plain, traitors=diagram.traitors)
-            path.write_text(write(diagram), encoding="utf-8")
+            write_output(path, write(diagram))
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error

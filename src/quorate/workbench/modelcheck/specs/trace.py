@@ -8,6 +8,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._platform.files import write_output
 from quorate._util.files import explain_os_errors
 from quorate._util.input_limits import (
     JSON_DEPTH_MAX,
@@ -118,7 +119,7 @@ def write_spec_trace(trace: SpecTrace, steps: Sequence[Step], path: Path) -> Non
         text = msgspec.json.encode(msgspec.structs.replace(trace, steps=recorded)).decode() + "\n"
 
     try:
-        path.write_text(text, encoding="utf-8")
+        write_output(path, text)
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error
 
