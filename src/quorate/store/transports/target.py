@@ -143,8 +143,12 @@ class StoreTarget(ABC):
         """Return the wall-clock time of each server that reports it, in seconds since 1970."""
         return []
 
+    async def agreed_clocks(self, timeout_s: float) -> list[float]:
+        """Like `clocks`, but ask all known replicas, and wait only until a quorum of them agree."""
+        return await self.clocks(timeout_s)
+
     def known_time(self) -> float | None:
-        """Return the time by which idempotency keys age, if it is known without `clocks`."""
+        """Return the time by which idempotency keys age, if it is known without a request."""
         return None
 
     def failover(self) -> Failover | None:

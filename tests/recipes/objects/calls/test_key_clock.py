@@ -12,6 +12,7 @@ from freezegun import freeze_time
 
 import quorate
 from quorate.recipes.objects.maintenance import control
+from quorate.store.api.auth_tokens import new_token
 from quorate.store.transports.native.target import NativeTarget
 from support.client.helpers import spy
 from support.recipes.bank import Bank
@@ -154,9 +155,49 @@ async def test_one_replica_whose_clock_is_wrong_ends_no_key(world: World, wrong_
     assert [await app.run(pay_once, key) for key in ("second", "third")] == [2, 3]
 
 
+@simulate(seeds=1)
+async def test_a_client_with_one_endpoint_asks_the_other_members_too(world: World) -> None:
+    """That endpoint's clock is wrong. Later it fails, before the client has loaded any object."""
+
+    async def pay_after_failure() -> int:
+        async with quorate.AsyncClient("n1:7001") as client:
+            await client.put("key", "value")
+            world.link("app", "n1").partition()
+            world.host("n1").isolate()
+            await client.put("key", "value")
+            return await pay(client.replicated("bank", Bank), "third")
+
+    start_service(world)
+    app = world.host("app")
+    assert await app.run(pay_once, "first") == 1
+    world.host("n1").clocks.jump(WEEKEND_S)
+    assert [await app.run(pay_once, key, "n1:7001") for key in ("second", "first")] == [2, 1]
+    assert await app.run(pay_after_failure) == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["paxos", "pbft", "pbft with an operator"])
+@simulate(seeds=1)
+async def test_one_faulty_replica_neither_ends_keys_nor_delays_a_program(
+    world: World, store: str
+) -> None:
+    """Its clock is wrong, and then it is silent. Waiting for it would take more than 0.5 s."""
+    app, now = world.host("app"), asyncio.get_running_loop().time
+    options = {"root_token": new_token()} if "operator" in store else {}
+    with simulated_store(world, store.split()[0], **options) as running:
+        assert await app.run(pay_once, "first", running.where) == 1
+        faulty = running.hosts[-1]
+        world.host(faulty).clocks.jump(WEEKEND_S)
+        assert await app.run(pay_once, "second", running.where) == 2
+        world.link("app", faulty).partition()
+        began_at = now()
+        assert await app.run(pay_once, "first", running.where) == 1
+        assert now() - began_at < 0.2
+
+
 @on_site
 async def test_one_reading_serves_all_calls_and_objects_of_a_client(site: Site) -> None:
-    with spy(NativeTarget, "clocks") as clocks:
+    with spy(NativeTarget, "agreed_clocks") as clocks:
         bank = await site.open(client=site.client)
         assert clocks.call_count == 1
         for name in "abc":
@@ -177,7 +218,7 @@ async def test_calls_keep_their_order_while_a_slow_reading_is_under_way(site: Si
         await asyncio.sleep(0.5)
         return await read()
 
-    site.intercept_once(NativeTarget, "clocks", slowly)
+    site.intercept_once(NativeTarget, "agreed_clocks", slowly)
     bank, calls = site.client.replicated("bank", Bank, timeout=1), []
     for number in range(20):
         call = pay(bank, number) if number % 3 == 2 else bank.call(Bank.deposit, "a", 1)
@@ -194,8 +235,8 @@ async def test_a_busy_replica_gets_more_time_to_report_its_clock(site: Site) -> 
         await asyncio.sleep(min(timeout_s, 1))
         return await read(target, timeout_s) if timeout_s > 1 else []
 
-    read = NativeTarget.clocks
-    site.patch(NativeTarget, "clocks", after_a_second)
+    read = NativeTarget.agreed_clocks
+    site.patch(NativeTarget, "agreed_clocks", after_a_second)
     site.world.host("behind").clocks.jump(-WEEKEND_S)
     assert await site.world.host("behind").run(pay_once, "key") == await pay_once("key") == 1
 
@@ -203,13 +244,14 @@ async def test_a_busy_replica_gets_more_time_to_report_its_clock(site: Site) -> 
 @on_site
 async def test_only_new_keys_are_rejected_until_a_replica_has_reported_its_clock(site: Site):
     await pay_once("old")
-    with mock.patch.object(NativeTarget, "clocks", return_value=[]):
+    with mock.patch.object(NativeTarget, "agreed_clocks", return_value=[]):
         bank = await site.open()
         with pytest.raises(quorate.Unavailable):
             await pay(bank, "new")
         assert [await pay(bank, "old"), await bank.call(Bank.deposit, "a", 1)] == [1, 2]
     assert await pay(bank, "new") == 3
-    with mock.patch.object(NativeTarget, "clocks", return_value=[]):  # the reading stays in use
+    # An earlier reading stays in use.
+    with mock.patch.object(NativeTarget, "agreed_clocks", return_value=[]):
         site.world.link("app", "n1").reset_connections()
         await asyncio.sleep(2)
         assert await pay(bank, "later") == 4

@@ -21,7 +21,7 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.store.api.errors import Unavailable
 
 TIMEOUTS_S = 0.5, 5.0
-"""A silent replica delays a reading by the first time. The second applies if none has responded."""
+"""Unless a quorum agrees, silent replicas get the first time, and the second if all are silent."""
 RECENT_S = 5.0
 """Keys may be deleted for this long after a reading."""
 READING_S = 3600.0
@@ -93,8 +93,8 @@ class KeyClock:
             if self._offset_s is not None:
                 return
             raise Unavailable(
-                "idempotency keys need the store's clock, but none of the client's endpoints has "
-                "reported it; check them with `quorate status`, and list all replicas"
+                "idempotency keys need the store's clock, but too few replicas have reported it; "
+                "check them with `quorate status`"
             )
 
     async def time_for_deletion(self) -> float:
@@ -128,7 +128,7 @@ class KeyClock:
         for timeout_s in TIMEOUTS_S:
             began_at = clock.now()
             with contextlib.suppress(QuorateError):
-                readings = await self._target.clocks(timeout_s)
+                readings = await self._target.agreed_clocks(timeout_s)
             if readings:
                 break
         now, here = clock.now(), time.time()

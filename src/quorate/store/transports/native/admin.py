@@ -3,7 +3,7 @@
 import asyncio
 import math
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Coroutine, Iterable, Sequence
 from typing import Any
 
 from msgspec.structs import replace
@@ -31,6 +31,8 @@ from quorate.store.transports.native.replica_names import WrongReplica, with_che
 from quorate.store.transports.replica_status import ReplicaStatus
 
 STATUS_TIMEOUT_S = 2.0
+AGREEMENT_S = 1.0
+"""Clocks agree if their readings differ by at most this."""
 
 
 def reports_in(statuses: Iterable[ReplicaStatus]) -> list[status_report.Report]:
@@ -118,6 +120,45 @@ async def survey_members(
         )
         for status in statuses
     ]
+
+
+async def agreed_clocks(
+    endpoints: Iterable[str], quorum: int, cluster: str, credentials: Credentials, timeout_s: float
+) -> list[float]:
+    """Read the clocks of these replicas. Stop waiting for the rest once `quorum` of them agree."""
+    return await _until_agreed(
+        (_probe(endpoint, cluster, credentials, timeout_s) for endpoint in endpoints), quorum
+    )
+
+
+async def agreed_member_clocks(
+    members: Members, quorum: int, credentials: Credentials, timeout_s: float
+) -> list[float]:
+    """Like `agreed_clocks`, for the replicas that `survey_members` would query."""
+    credentials = replace(credentials, epoch=members.epoch)
+    return await _until_agreed(
+        (_probe_member(node, members, credentials, timeout_s) for node in members.clients()), quorum
+    )
+
+
+async def _until_agreed(
+    probes: Iterable[Coroutine[Any, Any, ReplicaStatus]], quorum: int
+) -> list[float]:
+    tasks = [asyncio.create_task(probe) for probe in probes]
+    readings: dict[str, float] = {}  # by node, because a replica may have several addresses
+    try:
+        async for task in asyncio.as_completed(tasks):
+            report = None if task.exception() else task.result().report
+            if report is not None and math.isfinite(report.clock):
+                readings.setdefault(report.node, report.clock)
+                ordered = sorted(readings.values())
+                ranges = zip(ordered, ordered[quorum - 1 :], strict=False)
+                if any(latest - earliest <= AGREEMENT_S for earliest, latest in ranges):
+                    break
+    finally:
+        for task in tasks:
+            task.cancel()
+    return list(readings.values())
 
 
 async def _probe_member(

@@ -10,7 +10,7 @@ from quorate.store.config.addresses import client_address
 from quorate.store.config.connection_string import ConnectionString
 from quorate.store.config.files import Members
 from quorate.store.config.location import Location
-from quorate.store.transports.native.admin import collect_reports, survey_cluster
+from quorate.store.transports.native.admin import agreed_clocks, collect_reports, survey_cluster
 from quorate.store.transports.native.cluster_pin import ClusterPin
 from quorate.store.transports.native.connector import Connector
 from quorate.store.transports.native.dispatcher import Dispatcher
@@ -70,6 +70,17 @@ class NativeTarget(StoreTarget):
         credentials = self._pin.credentials()
         reports = await collect_reports(self.endpoints, timeout_s, credentials=credentials)
         return [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
+
+    async def agreed_clocks(self, timeout_s: float) -> list[float]:
+        # The endpoints may name a single replica. If only that one were asked, its wrong clock
+        # would decide, and after its failure the client would be served but could read no clock.
+        addresses = self._pin.members.added_to(self._addresses)
+        others = [
+            f"{host}:{port}" for host, port in addresses if (host, port) not in self._addresses
+        ]
+        endpoints, quorum = [*self.endpoints, *others], len(addresses) // 2 + 1
+        credentials = self._pin.credentials()
+        return await agreed_clocks(endpoints, quorum, self._pin.cluster, credentials, timeout_s)
 
     def connection_string(self) -> ConnectionString:
         return self._connection

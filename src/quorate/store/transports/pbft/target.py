@@ -6,7 +6,11 @@ from typing import TYPE_CHECKING
 
 from quorate.store.api.errors import RequestFailed, Unsupported
 from quorate.store.config.connection_string import NO_CLIENT_CERTIFICATES
-from quorate.store.transports.native.admin import survey_members
+from quorate.store.transports.native.admin import (
+    agreed_clocks,
+    agreed_member_clocks,
+    survey_members,
+)
 from quorate.store.transports.native.target import NativeTarget
 from quorate.store.transports.pbft.config_fetch import fetch_config
 from quorate.store.transports.replica_status import ReplicaStatus
@@ -51,6 +55,22 @@ class PbftCluster(NativeTarget):
         replicas = await survey_members(members, credentials, timeout_s)
         readings = [time.time() + replica.ahead_s for replica in replicas if replica.report]
         return _clamp_extremes(readings, members.faults_max)
+
+    async def agreed_clocks(self, timeout_s: float) -> list[float]:
+        credentials, members = self._pin.credentials(), self._members
+        if credentials.operator:
+            try:
+                members = await fetch_config(self.endpoints, credentials)
+            except RequestFailed:
+                return []
+        faults_max = members.faults_max if members else 0
+        quorum = 2 * faults_max + 1
+        if members and credentials.operator:
+            readings = await agreed_member_clocks(members, quorum, credentials, timeout_s)
+        else:
+            cluster = self._pin.cluster
+            readings = await agreed_clocks(self.endpoints, quorum, cluster, credentials, timeout_s)
+        return _clamp_extremes(readings, faults_max)
 
     def check_reconfigurable(self) -> None:
         # Reject this in the client: a faulty replica could claim to have made the change.
