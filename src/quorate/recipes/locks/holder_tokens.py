@@ -9,23 +9,45 @@ because a guess would be a token that nobody has.
 
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.lease import LeasedKey
+from quorate.store.api.errors import ServiceError
 from quorate.store.api.items import Item
 from quorate.store.api.lock_values import notes_in, with_fields
 from quorate.store.api.messages import replace_leased_value
 from quorate.store.api.store_ids import fencing_token
 
 
-def record_token(core: ClientCore, lease: LeasedKey, token: int) -> None:
-    """Add the token to the key of a sole holder that queued under an earlier id. Does not wait."""
+async def record_token(core: ClientCore, lease: LeasedKey, token: int) -> bool:
+    """Add the token to the key of a sole holder that queued under an earlier id.
+
+    Returns False if that has failed, or may have.
+    """
     lease.value = with_fields(lease.value, token=token)
-    writing = core.write(replace_leased_value(lease.key, lease.id, lease.value))
-    writing.add_done_callback(lambda it: it.cancelled() or it.exception())
+    try:
+        return (await core.write(replace_leased_value(lease.key, lease.id, lease.value))).succeeded
+    except ServiceError:
+        return False
+
+
+async def confirmed_id(core: ClientCore, item: Item, store_id: int, timeout: float | None) -> int:
+    """Return the id of the store, after a watch has reported a key of a queue under `store_id`.
+
+    Returns 0 if the id cannot be confirmed.
+    """
+    if core.target.watches_report_id:
+        return store_id
+    # After another client has raised the tokens, a watch goes on under the former id, from which
+    # this one would derive tokens that nobody has. The read of a queue checks the id.
+    try:
+        queue = item.key[: item.key.rfind(b"/") + 1]
+        return (await core.read_queue(queue, 1, None, timeout)).store_id
+    except ServiceError:
+        return 0
 
 
 def token_of(core: ClientCore, item: Item, store_id: int) -> int:
     """Return the token of a holder whose key was read under this id, or 0 if it is unknown."""
     notes, target = notes_in(item.value), core.target
-    if notes.token:
+    if notes.token or not store_id:
         return notes.token
     if not target.predates_id(item, store_id):
         return fencing_token(store_id, item.create_revision)

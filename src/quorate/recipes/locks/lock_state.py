@@ -5,10 +5,10 @@ from typing import Self
 
 import msgspec
 
-from quorate.recipes.locks.holder_tokens import token_of
+from quorate.recipes.locks.holder_tokens import confirmed_id, token_of
 from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.recipes.locks.queue_entries import Holder, holder_in
-from quorate.store.api.items import Item
+from quorate.store.api.items import Change, Item
 from quorate.store.api.lock_values import notes_in, published_value
 from quorate.store.api.store_ids import fencing_token
 from quorate.store.api.values import Duration, optional_seconds, prefix_end
@@ -51,32 +51,43 @@ class AsyncLockChanges(AsyncIterator[LockState]):
         self._queue: dict[bytes, Item] = {}
         self._state: LockState | None = None
         self._core = spec.core
-        self._token = 0  # of the latest holder
+        self._pending: Change | None = None
+        self._lease: int | None = None  # of the holder in the latest state
+        self._token = 0  # of that holder
 
     async def __anext__(self) -> LockState:
         while True:
-            change = await anext(self._stream)
-            former = _first_of(self._queue.values())
-            if change.is_snapshot:
-                self._queue.clear()
-            for event in change.events:
-                if event.item is None:
-                    self._queue.pop(event.key, None)
-                else:
-                    self._queue[event.key] = event.item
-
-            first = _first_of(self._queue.values())
-            if first is not None:
-                if former is not None and former.lease == first.lease:
-                    self._token = notes_in(first.value).token or self._token
-                elif change.is_snapshot:
-                    self._token = token_of(self._core, first, change.store_id)
-                else:  # the lock is being granted now, and its holder has recorded nothing yet
-                    self._token = fencing_token(change.store_id, first.create_revision)
-            state = LockState() if first is None else _state_of(first, self._token)
+            # The change is kept until the token is known, because that wait may be cancelled, too.
+            change = self._pending
+            if change is None:
+                change = self._pending = await anext(self._stream)
+                self._apply(change)
+            state = LockState()
+            if (first := _first_of(self._queue.values())) is not None:
+                self._token = await self._token_after(change, first)
+                state = _state_of(first, self._token)
+            self._pending, self._lease = None, first.lease if first else None
             if state != self._state:
                 self._state = state
                 return state
+
+    def _apply(self, change: Change) -> None:
+        if change.is_snapshot:
+            self._queue.clear()
+        for event in change.events:
+            if event.item is None:
+                self._queue.pop(event.key, None)
+            else:
+                self._queue[event.key] = event.item
+
+    async def _token_after(self, change: Change, first: Item) -> int:
+        if first.lease == self._lease:
+            return notes_in(first.value).token or self._token
+        store_id = await confirmed_id(self._core, first, change.store_id, None)
+        if change.is_snapshot or not store_id or store_id != change.store_id:
+            return token_of(self._core, first, store_id)
+        # The lock is being granted now, and its holder has recorded nothing yet.
+        return fencing_token(store_id, first.create_revision)
 
     async def __aenter__(self) -> Self:
         return self
@@ -86,6 +97,7 @@ class AsyncLockChanges(AsyncIterator[LockState]):
 
     async def aclose(self) -> None:
         """Stop the stream. This ends the loop of a task that is reading it."""
+        self._pending = None
         await self._stream.aclose()
 
 

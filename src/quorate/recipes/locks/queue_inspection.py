@@ -6,7 +6,7 @@ from urllib.parse import unquote
 from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.keys.names import key_prefix
 from quorate.recipes.keys.prefix_snapshot import visible_snapshot
-from quorate.recipes.locks.holder_tokens import token_of
+from quorate.recipes.locks.holder_tokens import confirmed_id, token_of
 from quorate.recipes.locks.lock_spec import LockSpec
 from quorate.recipes.locks.queue_entries import QueueEntry, admits, count_holders, holder_in
 from quorate.recipes.locks.shared_keys import SHARED
@@ -19,6 +19,7 @@ async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntr
     """Return the holders and waiters that the user may read, by lock name and queue position."""
     snapshot = await visible_snapshot(core, LOCKS_PREFIX, timeout)
     items = [event.item for event in snapshot.events if event.item]
+    store_id = await confirmed_id(core, items[0], snapshot.store_id, timeout) if items else 0
     queues = defaultdict[bytes, list[Item]](list)  # two spellings of a key can give the same name
     for item in sorted(items, key=lambda item: item.create_revision):
         queues[item.key.rpartition(b"/")[0]].append(item)
@@ -28,9 +29,9 @@ async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntr
         for position, item in enumerate(queue):
             name = unquote(item.key.removeprefix(LOCKS_PREFIX).rpartition(b"/")[0])
             if holds := position < holders:
-                token = token_of(core, item, snapshot.store_id)
+                token = token_of(core, item, store_id)
             else:
-                token = fencing_token(snapshot.store_id, item.create_revision)
+                token = fencing_token(store_id, item.create_revision) if store_id else 0
             entries.append(QueueEntry(name, token, holder_in(item.value), holds))
     return sorted(entries, key=lambda entry: entry.lock)
 

@@ -69,6 +69,8 @@ class StoreTarget(ABC):
             prevent it from taking effect later. Two-phase commit depends on this.
         has_queue_watches: Whether the store tells a waiter when it has reached the head of a lock's
             queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
+        watches_report_id: Whether a watch reports the present id of the store. If not, it reports
+            the id that the client has last seen.
         has_slow_renewals: Whether the renewal of a lease takes several requests in a row. It then
             gets the time that the lease has left, if that is more than the client's timeout.
         meters_keys: Whether the store knows the size of a range of keys, and says in the result of
@@ -90,6 +92,7 @@ class StoreTarget(ABC):
     endpoints: tuple[str, ...]
     has_sessions = True
     has_queue_watches = True
+    watches_report_id = True
     has_slow_renewals = False
     meters_keys = True
     low_space_share = LOW_SPACE_SHARE

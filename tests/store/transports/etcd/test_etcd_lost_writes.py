@@ -205,6 +205,25 @@ async def test_a_holder_from_before_higher_tokens_is_shown_without_a_token(etcd:
 
 
 @pytest.mark.external
+@run
+async def test_a_reader_sees_the_right_token_after_another_client_raises_them(etcd: Etcd) -> None:
+    """Both readers have connected under the former id, and etcd does not tell them of the new."""
+    async with (
+        connect(etcd.url) as client,
+        connect(etcd.url) as lister,
+        connect(etcd.url) as follower,
+        follower.lock("it").changes() as changes,
+    ):
+        assert (await anext(changes)).holder is None
+        assert await lister.locks() == []
+        await core_of(client).write(RaiseTokens(fencing_token(core_of(lister).store_id, 10**12)))
+        async with client.lock("it") as lock:
+            listed, followed = await lister.locks(), await anext(changes)
+            assert (listed[0].token, followed.token) == (lock.token, lock.token)
+        assert (await anext(changes)).holder is None
+
+
+@pytest.mark.external
 def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None:
     """A script calls `asyncio.run` for each task, and etcd is replaced between two of them."""
     client = connect(etcd.url)

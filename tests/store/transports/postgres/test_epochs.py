@@ -339,6 +339,23 @@ async def test_others_see_the_token_that_a_holder_has_across_clean_restarts(worl
 
 
 @simulate(seeds=1)
+async def test_a_waiter_from_before_a_restart_is_shown_with_its_token_at_once(world: World) -> None:
+    """Each write takes half a second, so the reader is faster than a write that is under way."""
+    with database(world) as server:
+        first, second, observer = await started(world, "first", "second", "observer")
+        lock, _ = await first.acquire(GRACE_S)
+        waiting = second.acquire(GRACE_S)
+        await asyncio.sleep(0.5)
+        restart_cleanly(world, server)
+        await observer.put("x")
+        server.flush_s = 0.5
+        releasing = first(lock.release)
+        _, token = await waiting
+        assert (await observer(observer.client.lock("it").state)).token == token
+        await releasing
+
+
+@simulate(seeds=1)
 async def test_after_a_failover_nobody_sees_a_token_that_the_holder_lacks(world: World) -> None:
     """A stream that has seen the token keeps it. A later reader cannot tell it any more."""
     with database(world) as server:

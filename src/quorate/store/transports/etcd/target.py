@@ -42,6 +42,7 @@ class EtcdCluster(StoreTarget):
         HealthReason.REQUEST_REJECTED: "check etcd's members with `quorate status`",
     }
     has_queue_watches = False
+    watches_report_id = False
     has_slow_renewals = True
     meters_keys = False
     # etcd has no reserve, and keeps each snapshot in its history. If idempotency keys could take
