@@ -140,6 +140,20 @@ def test_the_background_forgets_counters_and_keys(
 
 
 @pytest.mark.slow
+def test_a_long_recovery_delay_does_not_let_the_reports_grow_old(
+    accounts: Accounts, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The reports are deleted, and return long before the hour is over."""
+    for module in "quorate.sql.status", "quorate.sql.two_phase.coordinator":
+        monkeypatch.setattr(f"{module}.RECHECK_S", 0.1)
+    accounts.coordinator(recover=True, recovery_delay=3600)
+    for _ in range(2):
+        wait_until(lambda: len(accounts.client.range(prefix=STATUS_PREFIX)) == 2)
+        for item in accounts.client.range(prefix=STATUS_PREFIX):
+            accounts.client.delete(item.key)
+
+
+@pytest.mark.slow
 def test_branches_of_other_programs_and_other_stores_are_left_alone(
     accounts: Accounts, other_store: quorate.Client, postgres: Database
 ) -> None:
