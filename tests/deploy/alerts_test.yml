@@ -74,3 +74,20 @@ tests:
         exp_samples:
           - labels: '{alertname="QuorateRefusedLogins"}'
             value: 1
+
+  - name: a relay that stops reporting raises an alert, but a replica with old reports does not
+    interval: 1m
+    input_series:
+      - series: quorate_outbox_report_age_seconds{job="quorate", instance="a"}
+        values: 20x10 80+60x10
+      - series: quorate_outbox_report_age_seconds{job="quorate", instance="cut off"}
+        values: 20+60x21
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples:
+          - labels: '{alertname="QuorateOutboxNotReported"}'
+            value: 1

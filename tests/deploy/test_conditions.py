@@ -69,9 +69,10 @@ def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Pa
                 report = replace(healthy, **fields)
                 findings = [*diagnose_each_replica([report, report]), *diagnose_statuses(statuses)]
                 assert [finding.code for finding in findings] == [name] * bool(name)
+                records = [(status, None) for status in statuses]
                 with (
                     mock.patch.object(replica.server, "report", return_value=report),
-                    mock.patch.object(ReplicaCollector, "_statuses", return_value=statuses),
+                    mock.patch.object(ReplicaCollector, "_statuses", return_value=records),
                 ):
                     metrics = await replica.metrics()
                 series = [

@@ -3,6 +3,7 @@
 import asyncio
 import time
 from pathlib import Path
+from typing import Any
 
 import msgspec
 import pytest
@@ -102,3 +103,39 @@ def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> N
     assert 0 < metrics["quorate_outbox_backlog_oldest_seconds"] - 3000 < elapsed_s
     assert 0 < metrics["quorate_transactions_in_doubt_oldest_seconds"] - 2000 < elapsed_s
     assert not [series for series in metrics if "hidden" in series]
+
+
+@pytest.mark.slow
+def test_the_metrics_show_the_age_of_a_report_until_its_job_is_forgotten(tmp_path: Path) -> None:
+    """A relay last reported 1,000 s ago, and a coordinator 2,000 s ago. Quorate 0.4.0 relays the
+    outbox "earlier", and writes no time."""
+    now = time.time()
+
+    async def body() -> None:
+        async with (
+            monitored_replica(tmp_path) as replica,
+            AsyncClient(replica.connection_string, timeout=60, namespace="shop") as client,
+        ):
+            worker = AsyncClient(replica.connection_string, timeout=60, namespace="shop")
+            for name in "orders", "earlier":
+                worker.singleton(name)(wait_forever)
+            async with worker.lifespan():
+                while len(await client.jobs.list()) < 2:
+                    await asyncio.sleep(0.05)
+            publisher = StatusPublisher(core_of(client))
+            await publisher.publish(OutboxStatus("orders"), now - 1000)
+            await publisher.publish(InDoubtStatus("bank"), now - 2000)
+            earlier = OutboxStatus("earlier")
+            await client.put(status_key(earlier), msgspec.json.encode(earlier))
+
+            metrics = await replica.metrics()
+            elapsed_s = time.time() - now + 1
+            assert 0 < metrics["quorate_outbox_report_age_seconds"] - 1000 < elapsed_s
+            assert 0 < metrics["quorate_transactions_report_age_seconds"] - 2000 < elapsed_s
+            await client.jobs.forget("orders")
+            assert (await replica.metrics())["quorate_outbox_report_age_seconds"] == 0
+
+    async def wait_forever(run: Any) -> None:
+        await run.sleep(3600)
+
+    asyncio.run(body())

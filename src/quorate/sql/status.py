@@ -117,7 +117,14 @@ def status_key(status: Status) -> bytes:
 
 def decode_statuses(items: Iterable[tuple[bytes, bytes]]) -> list[Status]:
     """Decode the keys and values under `STATUS_PREFIX`, and skip any that are not records."""
-    return [status for status, _ in starmap(_decode, items) if status]
+    return [status for status, _ in decode_timed_statuses(items)]
+
+
+def decode_timed_statuses(
+    items: Iterable[tuple[bytes, bytes]],
+) -> list[tuple[Status, float | None]]:
+    """Decode the records like `decode_statuses`, each with its Unix time if it has one."""
+    return [(status, counted_at) for status, counted_at in starmap(_decode, items) if status]
 
 
 def _decode(key: bytes, value: bytes) -> tuple[Status | None, float | None]:
@@ -139,5 +146,4 @@ async def read_timed_statuses(
 ) -> list[tuple[Status, float | None]]:
     """Return the records like `read_statuses`, each with its Unix time if it has one."""
     snapshot = await visible_snapshot(core, STATUS_PREFIX, timeout)
-    records = (_decode(key, item.value) for key, item, _ in snapshot.events if item)
-    return [(status, counted_at) for status, counted_at in records if status]
+    return decode_timed_statuses((key, item.value) for key, item, _ in snapshot.events if item)
