@@ -65,7 +65,8 @@ async def seconds_on_narrow_link(world: World, kind: str) -> float:
     """Time a transfer of 5 MB, while a client holds a lock. No leader may change."""
     async with prepared(world, kind, random_items(5_000, 1_000)) as transfer:
         transfer.slow_down(world, ROUND_TRIP_S, NARROW_BYTES_PER_S)
-        async with undisturbed(transfer):
+        # The holder of a lock would create the store, which must not exist before a restore.
+        async with contextlib.nullcontext() if kind.endswith("restore") else undisturbed(transfer):
             began_at = world.now
             await transfer.run()
             took_s = world.now - began_at
