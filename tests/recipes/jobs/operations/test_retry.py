@@ -2,7 +2,7 @@
 
 import asyncio
 import contextlib
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 from unittest import mock
 
@@ -36,6 +36,7 @@ class Flaky:
 
     def __init__(self, world: World, **options: Any) -> None:
         self.is_broken = True
+        self.hangs_after: datetime | None = None  # runs for later times wait while this is set
         self.calls: list[JobRun] = []
         self.office = Office(world, self._work)
         self.office.hire("w1", "w2", **{"attempts": 1} | options)
@@ -43,6 +44,8 @@ class Flaky:
 
     async def _work(self, run: JobRun) -> None:
         self.calls.append(run)
+        while self.hangs_after and run.scheduled > self.hangs_after:
+            await asyncio.sleep(0.1)
         if self.is_broken:
             raise OSError(f"the disk is full in {run.id}")
 
@@ -231,6 +234,30 @@ async def test_a_run_can_be_retried_until_it_leaves_the_history(world: World) ->
         await job.jobs.retry("report", id)
     oldest = (await job.office.records())[5].id
     assert await job.jobs.retry("report", oldest) == oldest
+
+
+@pytest.mark.slow
+@simulate(seeds=1)
+async def test_an_earlier_success_does_not_hide_a_failure_that_has_left_the_history(
+    world: World,
+) -> None:
+    """Two runs fail. While the retry of the first waits, a pause adds more than 100 records."""
+    job = Flaky(world, period_s=0.1)
+    first, second, *_ = await job.outcomes(2)
+    await job.jobs.pause("report")
+    await job.jobs.retry("report", first)
+    await asyncio.sleep(11)
+    job.is_broken, job.hangs_after = False, job.calls[0].scheduled
+    await job.jobs.resume("report")
+    await asyncio.sleep(1)
+    assert job.attempts_of(first) == [1, 1]
+    status = await job.office.status()
+    assert (status.failures, second in status.error) == (1, True)
+    with pytest.raises(UsageError):
+        await job.jobs.retry("report")
+    job.hangs_after = None
+    await asyncio.sleep(1)
+    assert (await job.office.status()).failures == 0
 
 
 @simulate(seeds=1)

@@ -177,7 +177,8 @@ class ScheduledJob:
 
         def finish(state: JobState, run: DueRun) -> None:
             state.finish(run, RunOutcome.DONE, "", now)
-            # If January and February have failed, a retry of January must not hide February.
+            # If January and February have failed, a retry of January must not hide February. The
+            # state knows only the latest failure, and none if Quorate 0.4.0 has written it.
             if later := open_failures([*state.new_records, *records]):
                 state.failures = len(later)
                 state.last_error = later[-1].reason.partition(f"\n{EARLIER_ERROR}")[0]

@@ -236,6 +236,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         avoided: The id of a worker in which the job has failed; see `Placement.share`.
         failed_attempts: How many attempts in a row have failed under the active definition.
         probation_s: How long a singleton must run to recover; see `probation_after`.
+        latest_failure: The scheduled time and the error of the latest run whose failure lasts.
     """
 
     name: str
@@ -265,6 +266,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     avoided: str = ""
     failed_attempts: int = 0
     probation_s: float = 0.0
+    latest_failure: tuple[float, str] | None = None
 
     @property
     def schedule(self) -> Schedule:
@@ -294,6 +296,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             for run in [run for run in self.runs if run.error]:  # which must reach the history
                 self.finish(run, RunOutcome.FAILED, run.error, now)
             self.runs.clear()
+            self.latest_failure = None
             if definition.kind is JobKind.SCHEDULE:  # a singleton's failure is no run to retry
                 self.failures, self.last_error = 0, ""
             self.is_held = False
@@ -580,6 +583,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if outcome is RunOutcome.DONE:
             self._advance_last_success(run.scheduled, now)
             self.failed_attempts = 0
+        if self.definition.kind is JobKind.SCHEDULE:
+            self._track_latest_failure(run.scheduled, outcome, now)
         record = RunRecord(
             id=self.id_of(run),
             scheduled=as_datetime(run.scheduled),
@@ -592,6 +597,16 @@ class JobState(msgspec.Struct, omit_defaults=True):
             triggered=bool(run.trigger),
         )
         self.new_records.append(record)
+
+    def _track_latest_failure(self, scheduled: float, outcome: RunOutcome, now: float) -> None:
+        # Today's run has failed, and an operator retries the skipped runs of last month. Their
+        # records push the failure out of the history, and the next success would then hide it.
+        latest = self.latest_failure
+        if latest is None or not scheduled < latest[0] <= now + LEAP_MAX_S:
+            has_failed = outcome is RunOutcome.FAILED
+            self.latest_failure = (scheduled, self.last_error) if has_failed else None
+        elif outcome is RunOutcome.DONE:
+            self.failures, self.last_error = 1, latest[1]
 
     def _advance_last_success(self, scheduled: float, now: float) -> None:
         # January is retried after February has succeeded. If `last_success` went back, the run in
