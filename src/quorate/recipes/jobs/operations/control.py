@@ -7,6 +7,7 @@ import logging
 import secrets
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Mapping
+from itertools import islice
 
 import msgspec
 
@@ -21,7 +22,7 @@ from quorate.recipes.jobs.status import (
     RunOutcome,
     RunRecord,
 )
-from quorate.recipes.jobs.storage.history import run_to_retry, was_repeated
+from quorate.recipes.jobs.storage.history import run_to_retry, skipped_ids, was_repeated
 from quorate.recipes.jobs.storage.repository import (
     HISTORY_MAX,
     JobRepository,
@@ -113,6 +114,12 @@ class JobControl:
         """Return the latest records of a job, newest first."""
         state = await self._state_of(job)
         return await JobRepository(self._core, job).history(state, self._timeout)
+
+    async def skipped(self, job: str, limit: int) -> list[str]:
+        """Return the ids of up to `limit` skipped runs that can be retried, newest first."""
+        item = await self._state_of(job)
+        records = await JobRepository(self._core, job).history(item, self._timeout)
+        return list(islice(skipped_ids(decode_state(item.value), records), limit))
 
     async def retry(self, job: str, run_id: str | None) -> str:
         """Queue a failed or skipped run again, and return its id."""

@@ -5,7 +5,8 @@ is the error of a former holder, and no outcome. All functions take the records 
 no I/O.
 """
 
-from collections.abc import Sequence
+import contextlib
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from itertools import islice
 
@@ -25,6 +26,18 @@ def retryable(kind: JobKind, records: Sequence[RunRecord]) -> list[RunRecord]:
         if record.count and kind is JobKind.SCHEDULE:
             newest.setdefault(record.id, record)
     return [record for record in newest.values() if record.outcome is not RunOutcome.DONE]
+
+
+def skipped_ids(state: JobState, records: Sequence[RunRecord]) -> Iterator[str]:
+    """Yield the id of each skipped run without another outcome, even if several share a record."""
+    seen = set[str]()
+    for record in records:
+        if not record.count:
+            continue
+        if record.outcome is RunOutcome.SKIPPED and state.definition.kind is JobKind.SCHEDULE:
+            ids = map(state.id_of, reversed(_runs_in(state, record)))
+            yield from (id for id in ids if id not in seen)
+        seen.add(record.id)
 
 
 def open_failures(records: Sequence[RunRecord]) -> list[RunRecord]:
@@ -62,10 +75,15 @@ def run_to_retry(
     if run_id is None:
         # This never moves on to an older run, because the success of the latest one closes all
         # failures before it. A caller that has got no response can therefore ask again.
-        if not (state.failures and (failures := open_failures(records))):
+        if not state.failures:
             raise UsageError(
-                f"the history of job {job!r} has no failed run since its last success; to retry "
-                f"an earlier or a skipped run, pass its id; {listed}"
+                f"job {job!r} has no failed run since its last success; to retry an earlier or a "
+                f"skipped run, pass its id; {listed}"
+            )
+        if not (failures := open_failures(records)):
+            raise UsageError(
+                f"the failed run of job {job!r} has left the history, so it cannot be retried; "
+                "its failure lasts until a later run succeeds"
             )
         run_id = failures[-1].id
     for record in records:
@@ -90,18 +108,26 @@ def _run_in(state: JobState, record: RunRecord, run_id: str) -> DueRun | None:
     """Return the run with this id, if `record` is an outcome of it."""
     if not record.count:
         return None
-    first = record.scheduled.timestamp()
-    runs = [DueRun(first, record.id.rpartition("/")[2] if record.triggered else "")]
-    if record.last_scheduled is not None and run_id != record.id:
-        last = record.last_scheduled.timestamp()
-        runs = [DueRun(last)]
+    if record.last_scheduled is not None:
         # Ids are ordered like their minutes, and listing the times of all records would be slow.
-        if _minute(record.id) <= _minute(run_id) <= _minute(state.id_of(runs[0])):
-            between = times_between(state.schedule, first - ROUNDING_S, last + ROUNDING_S)
-            times = list(islice(between, COUNT_MAX))
-            if len(times) == record.count and times[0] < first + ROUNDING_S:  # the same schedule
-                runs += map(DueRun, times)
-    return next((run for run in runs if state.id_of(run) == run_id), None)
+        last_id = state.id_of(DueRun(record.last_scheduled.timestamp()))
+        if not _minute(record.id) <= _minute(run_id) <= _minute(last_id):
+            return None
+    return next((run for run in _runs_in(state, record) if state.id_of(run) == run_id), None)
+
+
+def _runs_in(state: JobState, record: RunRecord) -> list[DueRun]:
+    """Return the runs of a record, oldest first. Of another schedule, only two are known."""
+    first = record.scheduled.timestamp()
+    if record.last_scheduled is None:
+        return [DueRun(first, record.id.rpartition("/")[2] if record.triggered else "")]
+    last, times = record.last_scheduled.timestamp(), []
+    with contextlib.suppress(ValueError, ArithmeticError, LookupError):  # no usable schedule
+        between = times_between(state.schedule, first - ROUNDING_S, last + ROUNDING_S)
+        times = list(islice(between, COUNT_MAX))
+    is_same_schedule = len(times) == record.count and times[0] < first + ROUNDING_S
+    inner = [time for time in times[1:] if is_same_schedule and time < last - ROUNDING_S]
+    return [DueRun(time) for time in (first, *inner, last)]
 
 
 def _minute(run_id: str) -> str:
