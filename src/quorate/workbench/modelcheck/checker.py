@@ -169,7 +169,7 @@ def check(
         symmetry=symmetry,
         reduced=reduce,
         bounds=_bounds(world),
-        verdicts=_verdicts(search, stats.ending, obstacle, header, progress),
+        verdicts=_verdicts(search, stats.ending, obstacle, header, limits, progress),
         cut=_count_cut_states(search),
         warnings=find_warnings(
             world, noted, complete=not (stats.stop_reason or _count_cut_states(search))
@@ -296,6 +296,7 @@ def _liveness_verdicts(
     stop_reason: str | None,
     obstacle: str | None,
     header: Header,
+    limits: Limits,
     progress: Progress | None,
 ) -> list[Verdict]:
     """Return the verdicts on the Eventually properties, which depend on whole runs.
@@ -314,6 +315,10 @@ def _liveness_verdicts(
         )
 
         with gc_disabled():
+            lacks_cuts = model.world.delivers and model.crashes and not model.cuts_sends
+            if lacks_cuts and stop_reason is None and search.kept is not None:
+                search = _search_with_cuts(search)
+                stop_reason = search.run(limits, progress).stop_reason
             if stop_reason is None and search.kept is not None:
                 return check_liveness(runs_of(search), eventual, header)
             if search.bound is None and ballots_grow(model):
@@ -325,6 +330,26 @@ def _liveness_verdicts(
         Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", bounded=is_bounded)
         for prop in eventual
     ]
+
+
+def _search_with_cuts(search: Search) -> Search:
+    """Create a search for the fair runs of a world with `delivers`, to replace `search`.
+
+    `search` has taken a send that a crash prevents for a lost message. These runs lose none, so its
+    graph lacks those in which a node never sends the rest of a broadcast. Invariants do not need
+    the additional states.
+    """
+    search.kept = None  # frees the memory of its graph
+    first = search.process_states.model
+    model = Model(first.world, first.network, first.crashes)
+    model.assumes_delivery = True
+    return type(search)(
+        ProcessStates(model, by_event=True),
+        Evaluator(model, ()),
+        keep_going=True,
+        keep_max=search.keep_max,
+        bound=_bound(model),
+    )
 
 
 def _bounds(world: World) -> tuple[str, ...]:
@@ -339,6 +364,7 @@ def _verdicts(
     stop_reason: str | None,
     obstacle: str | None,
     header: Header,
+    limits: Limits,
     progress: Progress | None,
 ) -> tuple[Verdict, ...]:
     """Return all verdicts of a search, in the order in which the world lists its properties.
@@ -350,7 +376,7 @@ def _verdicts(
         for number, prop in enumerate(search.process_states.model.world.properties)
     }
     found = _state_verdicts(search, stop_reason, header)
-    found += _liveness_verdicts(search, stop_reason, obstacle, header, progress)
+    found += _liveness_verdicts(search, stop_reason, obstacle, header, limits, progress)
     return tuple(sorted(found, key=lambda verdict: order.get(verdict.name, -1)))
 
 

@@ -11,9 +11,10 @@ Crashes   A crash and the restart after it are one move, because a node that is 
 Stops     If a world has an AtRest property, a node may also never restart. Other properties cannot
           distinguish a stopped node from one that is never scheduled again.
 Cuts      A node may crash within a step, when its writes are on disk but its sends and outputs have
-          not left. On reliable links, and where nodes may stop, those before one of its sends may
-          have left. Elsewhere, a message that never left is like one that never arrives. On
-          reliable links, a node may also crash after taking a message but before handling it.
+          not left. Where a verdict relies on the arrival of all that was sent, those before one of
+          its sends may have left. Elsewhere, a message that never left is like one that never
+          arrives. On reliable links, a node may also crash after taking a message but before
+          handling it.
 Clocks    Time passes for all nodes at once, at any point, until it ends. Each clock always runs at
           one of the rates that its drift allows. Timers may expire at any time all the same.
 Lies      Any message that a Byzantine process may send can arrive at any time, on any network. It
@@ -87,6 +88,7 @@ class Model:
         self.queues = network is Network.FIFO or self.lockstep
         self.reliable = network is not Network.SET
         self.stops = any(prop.kind is Kind.AT_REST for prop in world.properties)
+        self.assumes_delivery = False  # whether the model is for the fair runs of `delivers`
         self.timed = tuple(
             index for index, initial in enumerate(self.initials) if reads_clock(initial)
         )
@@ -130,6 +132,17 @@ class Model:
         self._delivery_moves: dict[tuple[int, int], Move | None] = {}
         self._crash_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
         self._delivery_crash_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
+
+    @property
+    def cuts_sends(self) -> bool:
+        """Whether a crash between two sends is a case of its own.
+
+        If the network may lose messages, a send that a crash prevents is like one that is never
+        delivered, so the crash after the step covers it. That is not so where all that was sent
+        arrives: on reliable links, in a state at rest, and in the fair runs of a world with
+        `delivers`. There, a coordinator that tells only one participant would go unnoticed.
+        """
+        return self.reliable or self.stops or self.assumes_delivery
 
     # The moves that are possible in a local state. Each is computed once, and cached by number.
 
@@ -322,7 +335,7 @@ class Model:
 
         if self.guard is not None and not failure:
             may_crash = bool(self.crashes) and self.crashable[process]
-            sends_in_order = may_crash and (self.reliable or self.stops)
+            sends_in_order = may_crash and self.cuts_sends
             self.guard.check_step(actor, event, (after, effects), sends_in_order)
         if effects and actor.me in self._round_trips:
             self._round_trips[actor.me].check(effects)
@@ -373,11 +386,7 @@ class Model:
         """
         event = before.dated(event)
         after, effects, _ = self.apply(process, before, event)
-        # If the network may lose messages, a send that a crash prevents is like one that is never
-        # delivered, so the crash after the step covers it. That is not so on reliable links, or for
-        # a state at rest, in which all that was sent has arrived. There, a coordinator that tells
-        # only one participant before it stops is a case of its own.
-        if self.reliable or self.stops:
+        if self.cuts_sends:
             sends = sum(type(unwrapped(effect)) is Send for effect in effects)
             for sent, lost in product(range(sends), range(len(after.unforced) + 1)):
                 yield from self.moves_after_crash(process, before, Crash(event, sent, lost), budget)
