@@ -7,11 +7,13 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.cli import run as quorate
-from quorate.kernel import Crash, Trace
+from quorate.kernel import Actor, Crash, Message, Output, Stable, Trace, World, eventually
 from quorate.protocols import find, names
 from quorate.workbench import check
+from quorate.workbench.mutants import find_mutant
 from quorate.workbench.playground.api import Playground, Request
 from quorate.workbench.playground.trace_import import run_of
+from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.sim.shrinker import shrink
 from quorate.workbench.trace_world import open_trace
@@ -127,3 +129,65 @@ def test_a_shrunk_counterexample_keeps_the_options_of_its_check(tmp_path: Path) 
     page = Playground().respond(Request(run=run_of(shrink(open_trace(file)[1]).trace)))
     assert page["explanations"]
     assert page["broken_assumptions"] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("protocol", "mutant"),
+    [
+        ("pbft", "suspects_primary_for_queueing"),  # simulated time outlasts the world's ticks
+        ("reliable_link", "reuses_sequence_numbers"),  # both ends must count in the same way
+        ("views", "ignores_sequence_numbers"),  # one node is not a member, and cannot join
+    ],
+)
+def test_the_simulator_blames_a_mutant_but_not_the_correct_protocol_in_its_world(
+    protocol: str, mutant: str
+) -> None:
+    task = Task(protocol=protocol, mutant=mutant)
+    found = find_mutant(protocol, mutant)
+    assert check(found.control()).exit_code == 0
+    assert {task.run(seed, found.control()).violated for seed in range(SEEDS)} == {None}
+    world = found.world(**found.at_large)
+    assert any(task.run(seed, world).violated == found.breaks for seed in range(100))
+
+
+class News(Message, frozen=True):
+    pass
+
+
+class Heard(Output, frozen=True):
+    pass
+
+
+class Teller(Actor):
+    repeats: bool = False
+    has_told: Stable[bool] = False
+
+    def on_start(self, ctx, recovered):
+        if self.repeats or not self.has_told:
+            self.has_told = True
+            ctx.broadcast(("a", "b"), News())
+
+
+class Hearer(Actor):
+    def on_news(self, ctx, src, m: News):
+        ctx.output(Heard())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("repeats", "is_violated"), [(False, True), (True, False)])
+def test_a_crash_between_two_sends_counts_although_every_message_arrives(
+    repeats: bool, is_violated: bool
+) -> None:
+    """The teller crashes after telling a. Unless it repeats itself, nothing is ever sent to b."""
+    both = eventually("both hear", lambda state: len(dict(state.outputs(Heard))) == 2)
+    world = World(
+        processes=(Teller("t", repeats), Hearer("a"), Hearer("b")),
+        properties=(both,),
+        crashes=1,
+        crashable=frozenset({"t"}),
+        delivers=True,
+    )
+    runs = (simulate(world, seed=seed, faults=Faults.swarm(seed, world)) for seed in range(SEEDS))
+    assert any(run.violated for run in runs) == is_violated
+    assert check(world).exit_code == is_violated

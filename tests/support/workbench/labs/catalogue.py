@@ -41,7 +41,7 @@ from quorate.workbench.labs.failure_detector import Suspect, Trust
 from quorate.workbench.labs.reliable_link import Deliver, Submit
 from quorate.workbench.labs.replicated_store import ClientRequest, ClientResponse
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.mutants.links.reliable_link import ReceiverWrapsAround, ReusesSequenceNumbers
+from quorate.workbench.mutants.links.reliable_link import ReusesSequenceNumbers
 from quorate.workbench.mutants.paxos.paxos import QuorumTooSmall
 
 Choose = Callable[[type], Any]
@@ -59,8 +59,6 @@ def solve(name: str, mutant: str | None) -> Mapping[str, WorldMaker]:
     lab = find_lab(name)
     broken = [each.replacement for each in find_mutants(lab.protocol) if each.name == mutant]
     assert mutant is None or broken
-    if ReusesSequenceNumbers in broken:
-        broken.append(ReceiverWrapsAround)
 
     def choose(role: type) -> type:
         return next((each for each in broken if issubclass(each, role)), role)
@@ -104,14 +102,15 @@ def link_roles(choose: Choose) -> dict[str, Any]:
         def on_submit(self, ctx: Context, src: NodeId, m: Submit) -> None:
             self.on_give(ctx, src, reliable_link.Give(m.item))
 
-    window = 1 if issubclass(Sender, ReusesSequenceNumbers) else 2  # the alternating bit protocol
+    receiver = choose(reliable_link.Receiver)
+    window = 1 if receiver is ReusesSequenceNumbers else 2  # the alternating bit protocol
 
     def translate(output: Output) -> Output | None:
         return Deliver(output.src, output.item) if isinstance(output, link.Delivered) else None
 
     return {
         "sender": lambda me, receiver: Sender(me, receiver, (), window=window, compares=False),
-        "receiver": translating(choose(reliable_link.Receiver), translate),
+        "receiver": translating(receiver, translate),
     }
 
 

@@ -10,6 +10,7 @@ from quorate.properties.delivery import (
     Multicast,
     Rejected,
     Unconfirmed,
+    delivered,
     delivery,
     uniform_agreement,
     uniform_total_order,
@@ -173,6 +174,8 @@ def multicast_world(
         broken |= {uniform_agreement.name, uniform_total_order.name}
     if not group.beats and group.views != 1:
         broken.add(delivery.name)  # a member suspected by mistake never learns of it
+    if group.views == 1 and group.members < len(group.nodes):
+        broken |= {delivery.name, delivered.name}  # the other nodes would need a view to join
     return World(
         processes=members,
         properties=tuple(prop for prop in properties if prop.name not in broken),

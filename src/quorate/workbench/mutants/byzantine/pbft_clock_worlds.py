@@ -124,6 +124,16 @@ class BackupWithQueue(BackupWithRequest):
         self.on_request(ctx, "r1", Request(Signed("r1", Operation("r1", 1, b"a"))))
 
 
+class BackupWithShortQueue(BackupWithQueue):
+    """A backup whose clock stops before its requests have waited too long.
+
+    The simulator's time does not end, and a correct backup does not tolerate a longer queue.
+    """
+
+    def now_ms(self, ctx: Context) -> int:
+        return min(ctx.at_ms, CLOCK.queue_ms)
+
+
 class TimestampReporter(LeaseReplica):
     """A replica that reports the timestamp of each batch that it executes."""
 
@@ -260,12 +270,11 @@ def starved_request() -> World:
 
 def queueing(late_ms: int = CLOCK.queue_ms) -> World:
     """Build a world in which two requests arrive at time 0, and one is ordered at `late_ms`."""
+    is_too_late = late_ms > CLOCK.queue_ms
+    backup = BackupWithQueue if is_too_late else BackupWithShortQueue
     return World(
-        processes=tuple(BackupWithQueue(name, GROUP) for name in GROUP.nodes),
-        properties=(
-            short_queue if late_ms > CLOCK.queue_ms else queue_tolerated,
-            request_committed,
-        ),
+        processes=tuple(backup(name, GROUP) for name in GROUP.nodes),
+        properties=(short_queue if is_too_late else queue_tolerated, request_committed),
         byzantine={"r1": _proposals(1, [CLOCK.stamp(late_ms)]), "r4": ()},
         clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
         bounds=("view 0 alone", "one sequence number"),

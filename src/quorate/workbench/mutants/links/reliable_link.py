@@ -1,15 +1,9 @@
 """Mutants of the reliable link."""
 
-from quorate.kernel import Context, NodeId, World
+from quorate.kernel import Context, NodeId
 from quorate.properties.link import Delivered
-from quorate.protocols.links import reliable_link
 from quorate.protocols.links.reliable_link import Ack, Data, Receiver, Sender
-from quorate.workbench.mutants import mutant, swapped
-
-
-def modulo(senders: int = 1, items: int = 3, window: int = 1) -> World:
-    """Build a world whose receiver expects sequence numbers modulo 2."""
-    return swapped(reliable_link.small(senders, items, window), ReceiverWrapsAround)
+from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="no duplication")
@@ -75,21 +69,14 @@ class CountsAnyAck(Sender):
             Sender.on_ack(self, ctx, src, Ack(self.acknowledged + 1))
 
 
-class ReceiverWrapsAround(Receiver):
-    """The receiver of the alternating bit protocol."""
+@mutant(breaks="no duplication", window=1)
+class ReusesSequenceNumbers(Receiver):
+    """Sequence numbers count modulo 2 while messages may be in transit (the alternating bit)."""
 
     def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
         due = (self.delivered.get(src) or 0) + 1
-        number = due if m.number == due % 2 else due - 1
+        number = due if m.number % 2 == due % 2 else due - 1
         Receiver.on_data(self, ctx, src, Data(number, m.item))
-
-
-@mutant(breaks="no duplication", world=modulo)
-class ReusesSequenceNumbers(Sender):
-    """Sequence numbers are reused while messages may still be in transit (the alternating bit)."""
-
-    def send(self, ctx: Context, number: int) -> None:
-        ctx.send(self.to, Data(number % (self.window + 1), self.unacknowledged[number]))
 
 
 @mutant(breaks="delivery", found_by="seeds")
