@@ -169,11 +169,9 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
 def _print_table(task: Task, result: Campaign) -> None:
     what = f"mutant {task.mutant}" if task.mutant else f"world {task.world}"
     world = task.build()
-    failing = (
-        ""
-        if world.unlimited_faults
-        else f", network {world.network.value}, crashes {world.crashes}"
-    )
+    failing = f", network {world.network.value}, crashes {world.crashes}"
+    if world.unlimited_faults:
+        failing = ", unlimited faults, beyond those of `quorate check`" if task.is_own else ""
     cut = f"after {task.steps_max:,} steps, before a verdict"
     walks = f"{result.walks:,} walks, " if result.walks else ""
     terminal.say(
