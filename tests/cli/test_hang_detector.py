@@ -39,6 +39,19 @@ def test_a_handler_that_does_not_end_is_named(
     assert {"check": "Endless(me='a')", "simulate": "--seed"}[command] in err.split()
 
 
+def test_a_handler_in_an_imported_module_is_named(
+    quorate: Quorate, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    """No function of the file that the command names is on the stack while the handler runs."""
+    monkeypatch.setattr(hang_detector, "INTERVAL_S", 0.02)
+    (tmp_path / "endless_roles.py").write_text(ENDLESS)
+    (tmp_path / "main.py").write_text("from endless_roles import world")
+    code, _, err = quorate("check", tmp_path / "main.py")
+    assert code == BAD_ARGUMENTS
+    assert "endless_roles.py" in "".join(err.split())
+    assert "on_start;" in err.split()
+
+
 @pytest.mark.slow
 def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
     with parallel.executor_for(2, begin=hang_detector.watch) as pool:

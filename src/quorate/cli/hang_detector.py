@@ -1,4 +1,4 @@
-"""Ends a command when a function in the user's own file does not return."""
+"""Ends a command when a function of the user's own protocol does not return."""
 
 import contextlib
 import signal
@@ -6,12 +6,16 @@ import sys
 import threading
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from types import FrameType
 
 from quorate.errors import UsageError
 
 INTERVAL_S = 5.0
 """The time between two samples: CPU time for one timer, and real time for the other."""
+CALL_INTERVALS = 2
+LOAD_INTERVALS = 6
+"""For how many intervals a function may run, and for how many the top level of a module may."""
 
 
 def user_files() -> set[str | None]:
@@ -29,62 +33,96 @@ class _Hang(BaseException):
 
 
 class _Sampler:
-    """A signal handler that raises _Hang if it finds the same call three times in a row.
+    """A signal handler that raises _Hang if it keeps finding the same call.
 
     With `idle_only`, a sample counts only if the process has done hardly anything since the last
     one: a call that computes may just be slow because the machine is busy.
     """
 
-    def __init__(self, interval_s: float, *, idle_only: bool) -> None:
+    def __init__(self, interval_s: float, *, idle_only: bool, loading: bool) -> None:
         self._interval_s = interval_s
         self._idle_only = idle_only
+        self._loading = loading
         self._processor_s = time.process_time()
-        self._last_calls: tuple[FrameType | None, FrameType | None] = (None, None)
+        self._call: FrameType | None = None
+        self._intervals = 0  # since `_call` was first seen
 
     def __call__(self, _signal: int, frame: FrameType | None) -> None:
         used_s = time.process_time() - self._processor_s
         self._processor_s += used_s
         is_busy = used_s > self._interval_s / 20
         frames = [] if self._idle_only and is_busy else _user_frames(frame)
+        if not self._loading:
+            frames = [frame for frame in frames if not _is_top_level(frame)]
+
         call = frames[-1] if frames else None
-        if call is not None and all(call is earlier for earlier in self._last_calls):
+        self._intervals = self._intervals + 1 if call is self._call else 0
+        self._call = call
+        if call is None:
+            return
+        if self._intervals >= (LOAD_INTERVALS if _is_top_level(call) else CALL_INTERVALS):
             code = frames[0].f_code
             where = f"{code.co_filename}, line {frames[0].f_lineno}, in {code.co_name}"
-            raise _Hang(f"call timed out after {2 * self._interval_s:g} s in {where}")
-        self._last_calls = (call, self._last_calls[0])
+            raise _Hang(f"call timed out after {self._intervals * self._interval_s:g} s in {where}")
 
 
 def _user_frames(frame: FrameType | None) -> list[FrameType]:
-    """Return the frames of the user's functions on a stack, the innermost first."""
+    """Return the frames of a protocol's code on a stack, the innermost first.
+
+    That code is in the user's files, and in the modules that they can import from their own folders
+    or the current one. There are no frames while a library is being imported, which may be slow.
+    """
     files = user_files()
-    frames = []
+    if not files:
+        return []
+    folders = {Path.cwd(), *(Path(file).parent for file in files if file)}
+
+    frames: list[FrameType] = []
+    called = 0  # the other frames belong to a program that has called Quorate, such as a test
     while frame is not None:
-        if frame.f_code.co_filename in files and frame.f_code.co_name != "<module>":
+        file = frame.f_code.co_filename
+        package = str(frame.f_globals.get("__name__")).partition(".")[0]
+        if file not in files and package == "quorate":
+            called = len(frames)
+        elif file in files or any(_is_in(Path(file), folder / package) for folder in folders):
             frames.append(frame)
+        elif _is_top_level(frame) and not frames:
+            return []
         frame = frame.f_back
-    return frames
+    return frames[:called]
 
 
-def watch(interval_s: float | None = None) -> None:
-    """Start timers that interrupt any call of the user's code that computes or waits too long."""
+def _is_in(file: Path, package: Path) -> bool:
+    return file.with_suffix("") == package or package in file.parents
+
+
+def _is_top_level(frame: FrameType) -> bool:
+    return frame.f_code.co_name == "<module>"
+
+
+def watch(interval_s: float | None = None, *, loading: bool = False) -> None:
+    """Start timers that interrupt any call of the user's code that computes or waits too long.
+
+    With `loading`, they also interrupt the top level of a module.
+    """
     if not hasattr(signal, "setitimer"):  # as on Windows
         return
     interval_s = interval_s or INTERVAL_S
-    signal.signal(signal.SIGVTALRM, _Sampler(interval_s, idle_only=False))
+    signal.signal(signal.SIGVTALRM, _Sampler(interval_s, idle_only=False, loading=loading))
     signal.setitimer(signal.ITIMER_VIRTUAL, interval_s, interval_s)
-    signal.signal(signal.SIGALRM, _Sampler(interval_s, idle_only=True))
+    signal.signal(signal.SIGALRM, _Sampler(interval_s, idle_only=True, loading=loading))
     signal.setitimer(signal.ITIMER_REAL, interval_s, interval_s)
 
 
 @contextlib.contextmanager
-def detect_hangs(interval_s: float | None = None) -> Iterator[None]:
+def detect_hangs(interval_s: float | None = None, *, loading: bool = False) -> Iterator[None]:
     """Raise UsageError if the user's code hangs, here or in a worker that has called `watch`."""
     if threading.current_thread() is not threading.main_thread() or not hasattr(signal, "SIGALRM"):
         yield  # only the main thread gets signals
         return
 
     handlers = {number: signal.getsignal(number) for number in (signal.SIGVTALRM, signal.SIGALRM)}
-    watch(interval_s)
+    watch(interval_s, loading=loading)
     try:
         yield
     except _Hang as hang:

@@ -1,6 +1,7 @@
 """`quorate play`."""
 
 import json
+import os
 import signal
 import subprocess
 import sys
@@ -69,3 +70,50 @@ def test_a_trace_that_is_too_large_points_to_replay(tmp_path: Path) -> None:
     task.traced(0)[1].write(tmp_path / "run.json")
     with pytest.raises(UsageError, match=r"150.*quorate replay"):
         play_command(str(tmp_path / "run.json"))
+
+
+IDLE = """
+from quorate.kernel import Actor, World
+import rules
+
+def world():
+    return World(processes=(Actor("a"),), properties=())
+"""
+# The command, with a limit of 0.6 s on loading a file in place of 6 s.
+IMPATIENT = """
+import sys
+from quorate.cli import run
+from quorate.cli.workbench import play
+play.HANG_INTERVAL_S = 0.1
+sys.exit(run(["play", "idle.py", "--port=0", "--no-browser"]))
+"""
+
+
+@pytest.mark.slow
+def test_a_module_that_hangs_while_it_loads_is_named_until_it_is_corrected(tmp_path: Path) -> None:
+    """A library that takes longer than the limit to import is no endless loop, though."""
+    folder = tmp_path / "work"
+    folder.mkdir()
+    (tmp_path / "heavy.py").write_text("import time; time.sleep(1)")
+    sources = {"idle.py": IDLE, "rules.py": "import heavy\n"}
+    for name, text in sources.items():
+        (folder / name).write_text(text)
+
+    with subprocess.Popen(
+        [sys.executable, "-c", IMPATIENT],
+        cwd=folder,
+        env=os.environ | {"PYTHONPATH": str(tmp_path)},
+        stdout=subprocess.PIPE,
+        text=True,
+    ) as process:
+        try:
+            url = process.stdout.readline().strip()
+            for name, text in sources.items():
+                (folder / name).write_text(f"while True: pass\n{text}")
+                response = json.loads(ask(url, "POST", "/call", JSON)[1])
+                assert f"{name}, line 1" in response["error"]
+                assert response["is_about_file"]
+                (folder / name).write_text(text)
+                assert "error" not in json.loads(ask(url, "POST", "/call", JSON)[1])
+        finally:
+            process.kill()

@@ -99,7 +99,8 @@ def play_command(
         run = Playthrough(header)
 
     playground = Playground(run)
-    playground.respond(Request())  # report a mistake here, not in the browser
+    with detect_hangs(HANG_INTERVAL_S, loading=True):
+        playground.respond(Request())  # report a mistake here, not in the browser
     requests = SimpleQueue[tuple[bytes, Future[str]]]()
 
     def call(request: bytes) -> str:
@@ -125,12 +126,12 @@ def play_command(
 
 
 def _respond(playground: Playground, request: bytes) -> str:
-    """Respond to a request of the page, or name the function of the user's file that hangs."""
+    """Respond to a request of the page, or name the place where the user's code hangs."""
     try:
-        with detect_hangs(HANG_INTERVAL_S):
+        with detect_hangs(HANG_INTERVAL_S, loading=True):
             return playground.call(request)
     except UsageError as hang:
-        text = f"{hang}. A function must return at once, so look there for an endless loop."
+        text = f"{hang}. Look there for an endless loop."
     except SystemExit:
         text = "The file's code must not call `exit`."
     return error_response(text, is_about_file=True)
