@@ -195,6 +195,25 @@ async def test_one_faulty_replica_neither_ends_keys_nor_delays_a_program(
         assert now() - began_at < 0.2
 
 
+@simulate(seeds=1)
+async def test_a_client_that_reaches_one_replica_waits_long_only_for_a_key(world: World) -> None:
+    """The two other replicas are silent, and get more than 0.5 s to report their clocks."""
+
+    async def program() -> int:
+        now = asyncio.get_running_loop().time
+        async with quorate.AsyncClient("n1:7001") as client:
+            await client.put("key", "value")
+            began_at, bank = now(), client.replicated("bank", Bank)
+            await bank.call(Bank.deposit, "a", 1)
+            assert now() - began_at < 0.5
+            return await pay(bank, "key")
+
+    start_service(world)
+    for name in "n2", "n3":
+        world.link("app", name).partition()
+    assert await world.host("app").run(program) == 2
+
+
 @on_site
 async def test_one_reading_serves_all_calls_and_objects_of_a_client(site: Site) -> None:
     with spy(NativeTarget, "agreed_clocks") as clocks:
@@ -212,7 +231,7 @@ async def test_one_reading_serves_all_calls_and_objects_of_a_client(site: Site) 
 
 @on_site
 async def test_calls_keep_their_order_while_a_slow_reading_is_under_way(site: Site) -> None:
-    """Opening waits for a quarter of the timeout, and the reading takes twice as long."""
+    """Opening waits for 0.2 s, and the reading takes more than twice as long."""
 
     async def slowly(read: Any) -> list[float]:
         await asyncio.sleep(0.5)

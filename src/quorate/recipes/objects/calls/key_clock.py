@@ -22,6 +22,8 @@ from quorate.store.api.errors import Unavailable
 
 TIMEOUTS_S = 0.5, 5.0
 """Unless a quorum agrees, silent replicas get the first time, and the second if all are silent."""
+LOAD_WAIT_S = 0.2
+"""Loading an object waits this long for a reading. After that, only new keys wait for it."""
 RECENT_S = 5.0
 """Keys may be deleted for this long after a reading."""
 READING_S = 3600.0
@@ -76,8 +78,12 @@ class KeyClock:
         if self._is_connection_new or self._has_failed or was_set or is_old:
             self._start()
 
-    async def wait_for_reading(self, timeout_s: float) -> None:
-        """Wait for the reading that is under way, unless the one before it has failed."""
+    async def wait_for_reading(self, timeout_s: float, *, is_needed: bool = False) -> None:
+        """Wait for the reading that is under way, unless the one before it has failed.
+
+        Unless the caller needs that reading, it waits for at most LOAD_WAIT_S.
+        """
+        timeout_s = timeout_s if is_needed else min(timeout_s, LOAD_WAIT_S)
         if self._task is not None and not (self._task.done() or self._has_failed):
             await asyncio.wait([self._task], timeout=timeout_s)
 
