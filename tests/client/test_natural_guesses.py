@@ -295,7 +295,7 @@ async def test_a_read_through_the_client_loses_no_update(world: World) -> None:
         async def bypass(t: Any) -> None:
             await client.put("account/a", str(await t.get("account/a", 0) + 1))
 
-        with pytest.raises(UsageError, match=r"t\.put"):
+        with pytest.raises(UsageError, match="`t`"):
             await bypass()
 
 

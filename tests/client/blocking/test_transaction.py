@@ -27,7 +27,7 @@ def test_an_atomic_function_runs_in_its_callers_thread_until_it_commits(endpoint
             threads.append(threading.current_thread())
             add("a")
             add("b")
-            with pytest.raises(UsageError, match=r"t\.put"):
+            with pytest.raises(UsageError, match="`t`"):
                 client.put("a", "0")
             rival.compare_and_set("a", None, "10")
 

@@ -55,6 +55,7 @@ class ScriptedCore:
             renewal_validity_s=math.inf,
             has_queue_watches=False,
             has_slow_renewals=False,
+            watches_report_id=True,
             predates_id=lambda item, store_id: False,
         )
         self.health = HealthRegistry()
