@@ -2,20 +2,24 @@
 BIN := .venv/bin
 CODE := src tests scripts examples benchmarks noxfile.py
 GATE := -m pytest -n auto --dist worksteal
+RECORD := --record-times new
 WRAP := $(BIN)/rumdl fmt --quiet
 RENDER := PYTHONPATH=. $(BIN)/python scripts/render_pages.py && $(WRAP) README.md
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-.PHONY: setup packages run test test-all test-rest clean lint check fmt pages docs parts nightly bench coverage lock audit
+.PHONY: setup packages run test test-all test-rest times clean lint check fmt pages docs parts nightly bench coverage lock audit
 
 run: # the lecture's packages are installed after the demo's result, so that they do not delay it
 	@bash scripts/setup demo
 	@PYTHONPATH=. $(BIN)/python scripts/bank_demo.py quorate-data bash scripts/setup run
 test: # the quick tier; ARGS=tests/kernel runs only its tests in that folder
 	@bash scripts/setup test
-	$(BIN)/python $(GATE) --tier quick $(ARGS)
+	$(BIN)/python $(GATE) --dist each --tier quick $(RECORD) $(ARGS)
 test-rest: setup # the tests that `make test` leaves out
 	$(BIN)/python $(GATE) --tier rest $(ARGS)
+times: # records the times of all tests that could be quick; needs an idle machine
+	@bash scripts/setup test
+	$(BIN)/python $(GATE) --tier quick --record-times all $(ARGS)
 test-all:
 	@echo "All tests together need 1.3 GB of Python packages in .venv, and up to 1.3 GB of"
 	@echo "programs, such as PostgreSQL, MariaDB, etcd, nginx, Prometheus and Chromium."
@@ -24,8 +28,8 @@ test-all:
 ifdef ARGS # one run for both tiers, because the arguments may select no test of one of them
 	@$(MAKE) --no-print-directory setup
 	$(BIN)/python $(GATE) $(ARGS)
-else
-	@$(MAKE) --no-print-directory test
+else # a new time could move a test into the tier that has already run
+	@$(MAKE) --no-print-directory test RECORD=
 	@$(MAKE) --no-print-directory test-rest
 endif
 clean: # keeps quorate-data, which may have your own keys

@@ -1,6 +1,7 @@
 """Options and fixtures that every test may use."""
 
 import contextlib
+import functools
 import gc
 import logging
 import os
@@ -21,11 +22,13 @@ from quorate.store.config.files import ETCD_PORT_OFFSET
 from quorate.store.replication import audit_log
 from support.cases import case_of, is_marked
 from support.changes import ChangedTests, changed_files
+from support.divided_files import DividedFiles, FilesOfWorker
 from support.left_out import LeftOutTests
 from support.prerequisites import program
+from support.recorded_times import TimeRecorder, read_times
 from support.servers.ports import WORKERS_MAX, own_block
 from support.store.audit_events import AuditEvents
-from support.tiers import Tier, TierTests
+from support.tiers import Tier, Tiers, TierTests
 from support.waiting import HANG_S
 
 if TYPE_CHECKING:
@@ -47,17 +50,33 @@ os.environ.pop("QUORATE_TEST_DEFAULT_FOLDER", None)
 
 SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
 TRACES = Path(__file__).parent / "golden"
+TIMES = Path(__file__).parent / "times.json"
+
+
+def _plugins(config: pytest.Config) -> Iterator[object]:
+    """Yield the plugins that the options ask for."""
+    yield LeftOutTests()
+    worker, recording = getattr(config, "workerinput", {}), config.getoption("--record-times")
+    # Without any times, each test that is not marked `external` is quick, and so gets a new time.
+    tiers = functools.cache(lambda: Tiers({} if recording == "all" else read_times(TIMES)))
+    if config.getoption("--changed"):
+        try:
+            yield ChangedTests(changed_files(), tiers())
+        except LookupError as error:
+            raise pytest.UsageError(error) from error
+    if tier := config.getoption("--tier"):
+        yield TierTests(Tier(tier), tiers())
+    if worker.get("divides_files"):
+        yield FilesOfWorker(config, tiers().quick_times)
+    elif config.getoption("dist", None) == "each":
+        yield DividedFiles(config)
+    if recording and not worker:
+        yield TimeRecorder(TIMES, replaces=recording == "all")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if config.getoption("--changed"):
-        try:
-            config.pluginmanager.register(ChangedTests(changed_files()))
-        except LookupError as error:
-            raise pytest.UsageError(error) from error
-    config.pluginmanager.register(LeftOutTests())
-    if tier := config.getoption("--tier"):
-        config.pluginmanager.register(TierTests(Tier(tier)))
+    for plugin in _plugins(config):
+        config.pluginmanager.register(plugin)
     # Hypothesis looks for a reference to its own random generator. On newer Pythons, `gc.freeze`
     # below hides that reference, and the false warning would fail the first test with `@given`.
     config.addinivalue_line("filterwarnings", "ignore:It looks like `register_random`")
@@ -103,6 +122,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="rewrite the golden files")
     parser.addoption("--changed", action="store_true", help="test only what differs from main")
     parser.addoption("--tier", choices=list(map(str, Tier)), help="run only one tier of the tests")
+    parser.addoption("--record-times", choices=["new", "all"], help="update tests/times.json")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

@@ -32,7 +32,8 @@ def starved_cores() -> Iterator[None]:
 
 
 def main(tier: str, runs: str, *options: str) -> None:
-    command = [sys.executable, "-m", "pytest", "-q", "-n", "auto", "--dist", "worksteal"]
+    mode = "each" if tier == "quick" else "worksteal"  # as in the Makefile
+    command = [sys.executable, "-m", "pytest", "-q", "-n", "auto", "--dist", mode]
     seconds, failures = [], []
     with starved_cores():
         for run in range(1, int(runs) + 1):

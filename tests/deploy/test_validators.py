@@ -72,7 +72,7 @@ COMPLAINTS = {
 """A word of what the validator says about the mistake."""
 
 pytestmark = [
-    pytest.mark.slow,
+    pytest.mark.external,
     pytest.mark.parametrize("file", VALIDATORS, ids=lambda file: file.name),
 ]
 

@@ -19,6 +19,7 @@ WITHOUT_NOTICE = GitIgnoreSpec.from_lines(
         "/tests/campaigns/hostile/corpus.json",
         "/tests/compatibility/*/",
         "/tests/golden/",
+        "/tests/times.json",
         "/tests/workbench/modelcheck/specs/logs/",
     ]
 )

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 import pytest
 
-from support.cases import is_marked
 from support.paths import ROOT, TESTS
 from support.prerequisites import program
+from support.tiers import Tier, Tiers
 
 MAIN = ("origin/main", "main")
 """The first of these that exists is the base. The remote's comes first, so that commits to the
@@ -53,7 +53,7 @@ class Selection(NamedTuple):
 
     Attributes:
         closest: Those that were changed or are named for a changed module. All their tests run.
-        related: The others. Only their tests that are not marked `slow` run.
+        related: The others. Only their quick tests run.
     """
 
     closest: frozenset[Path]
@@ -114,7 +114,8 @@ class ImportGraph:
 class ChangedTests:
     """The plugin of `pytest --changed`, which leaves out the tests of what is unchanged."""
 
-    def __init__(self, changed: list[Path]) -> None:
+    def __init__(self, changed: list[Path], tiers: Tiers) -> None:
+        self._tiers = tiers
         self._changed = changed
         self._closest, related = ImportGraph().select(changed)
         self._selected = {*self._closest, *related, *ALWAYS.glob("test_*.py")}
@@ -129,7 +130,7 @@ class ChangedTests:
         items[:] = filter(self._runs, items)
 
     def _runs(self, item: pytest.Item) -> bool:
-        if item.path in self._closest or not is_marked(item, "slow"):
+        if item.path in self._closest or self._tiers.of(item) is Tier.QUICK:
             return True
         # A slow test that has one case for each guide or example runs for those that have changed.
         arguments = item.callspec.params.values() if hasattr(item, "callspec") else ()

@@ -1,6 +1,7 @@
 """The plugin of `pytest --tier`, which divides the tests between `make test` and `make test-rest`.
 
-A test is in the quick tier unless it is marked `slow` or `external`.
+A test is quick unless it is marked `external`, or its recorded time leaves it no place there. A new
+test has no time yet, and so is quick.
 """
 
 import enum
@@ -12,8 +13,9 @@ import pytest
 
 from support import prerequisites
 from support.cases import is_marked
+from support.recorded_times import Times, quick_tests
 
-MARK_OF_FILE = re.compile(r"^pytestmark = (\[\s*)?pytest\.mark\.(slow|external)[,\]\n]", re.M)
+MARK_OF_FILE = re.compile(r"^pytestmark = (\[\s*)?pytest\.mark\.external[,\]\n]", re.M)
 MISSING_PACKAGE = """\
 `make test` installs only the dependency group `test`. If a test needs another package, add
 @pytest.mark.external. If its file imports that package, add: pytestmark = pytest.mark.external"""
@@ -30,16 +32,26 @@ class Tier(enum.StrEnum):
     REST = "rest"
 
 
-def tier_of(item: pytest.Item) -> Tier:
-    """Assign a test to exactly one tier, so that no test can fall between them."""
-    return Tier.REST if is_marked(item, "slow") or is_marked(item, "external") else Tier.QUICK
+class Tiers:
+    """The tier of each test, given the recorded times.
+
+    Attributes:
+        quick_times: The times of the quick tests.
+    """
+
+    def __init__(self, times: Times) -> None:
+        self.quick_times = {test: times[test] for test in quick_tests(times)}
+        self._slow = times.keys() - self.quick_times.keys()
+
+    def of(self, item: pytest.Item) -> Tier:
+        """Return the tier of a test."""
+        return Tier.REST if item.nodeid in self._slow or is_marked(item, "external") else Tier.QUICK
 
 
 def is_file_of_rest(path: Path) -> bool:
-    """Tell from its text whether a whole file is marked `slow` or `external`.
+    """Tell from its text whether a whole file is marked `external`.
 
-    The quick tier does not import such a file, which would waste time in each worker, or fail for
-    lack of a package.
+    The quick tier does not import such a file, which could fail for lack of a package.
     """
     return path.match("test_*.py") and bool(MARK_OF_FILE.search(path.read_text("utf-8")))
 
@@ -47,8 +59,9 @@ def is_file_of_rest(path: Path) -> bool:
 class TierTests:
     """Runs only the tests of one tier, and says which mark a test has forgotten."""
 
-    def __init__(self, tier: Tier) -> None:
+    def __init__(self, tier: Tier, tiers: Tiers) -> None:
         self._tier = tier
+        self._tiers = tiers
 
     def pytest_configure(self) -> None:
         # A quick test that used etcd would pass for its author, and be left out for a newcomer.
@@ -62,7 +75,7 @@ class TierTests:
     def pytest_collection_modifyitems(
         self, config: pytest.Config, items: list[pytest.Item]
     ) -> None:
-        others = {item for item in items if tier_of(item) is not self._tier}
+        others = {item for item in items if self._tiers.of(item) is not self._tier}
         config.hook.pytest_deselected(items=list(others))
         items[:] = [item for item in items if item not in others]
 
