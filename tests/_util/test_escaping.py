@@ -46,7 +46,6 @@ def test_a_terminal_gets_our_colours_and_nothing_else(monkeypatch: pytest.Monkey
     assert is_harmless(before + after)
 
 
-@pytest.mark.slow
 def test_a_progress_bar_does_not_interpret_markup(monkeypatch: pytest.MonkeyPatch) -> None:
     screen = Terminal()
     monkeypatch.setattr(sys, "stderr", screen)

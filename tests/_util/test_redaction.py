@@ -37,7 +37,6 @@ def test_a_struct_shows_all_but_its_secrets(holder: object) -> None:
         assert SECRET not in shown
 
 
-@pytest.mark.slow
 def test_each_class_with_a_secret_field_is_redacted() -> None:
     offenders = [
         f"{label(file)}: {node.name}"

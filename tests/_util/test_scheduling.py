@@ -69,7 +69,6 @@ def served(clients: list[Client]) -> int:
     return sum(client.served for client in clients)
 
 
-@pytest.mark.slow
 @on_port
 async def test_an_iteration_has_one_slice_however_many_connections_are_busy(port: Port) -> None:
     clients = [Client(port, account=str(number)).send(100) for number in range(20)]
@@ -100,7 +99,6 @@ async def test_a_server_is_busy_once_a_client_has_to_wait(port: Port) -> None:
     assert port.scheduler.load.note_response()
 
 
-@pytest.mark.slow
 @on_port
 async def test_an_account_gains_nothing_from_more_connections(port: Port) -> None:
     many = [Client(port, account="mallory").send(1_000) for _ in range(50)]
@@ -137,7 +135,6 @@ async def test_successful_logins_are_not_limited_like_a_flood(port: Port) -> Non
         )
 
 
-@pytest.mark.slow
 @on_port
 async def test_a_login_that_has_begun_goes_before_new_connections(port: Port) -> None:
     begun = Client(port).send(1)
@@ -279,7 +276,6 @@ async def test_a_task_is_charged_for_the_work_in_its_turn(port: Port) -> None:
     assert port.clock.busy_s / (port.clock.monotonic() - began_s) < 1.5 * scheduling.EXPENSIVE_SHARE
 
 
-@pytest.mark.slow
 @on_port
 async def test_the_waiting_input_of_unauthenticated_connections_is_bounded(port: Port) -> None:
     clients = [Client(port).send(4 * CHUNK_BYTES) for _ in range(100)]

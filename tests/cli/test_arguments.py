@@ -127,7 +127,6 @@ def test_times_and_sizes_may_have_a_unit(
     assert load(name).make_context(name, arguments).params[option.replace("-", "_")] == value
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("module", ["quorate", "quorate.server"])
 def test_files_in_the_current_directory_do_not_hide_python_modules(
     module: str, tmp_path: Path

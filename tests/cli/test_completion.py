@@ -39,7 +39,6 @@ def test_the_last_word_is_completed(quorate: Quorate, line: str, expected: list[
     assert [candidate.split("\t")[0] for candidate in out.splitlines()] == expected
 
 
-@pytest.mark.slow
 def test_tab_completes_a_command_line_in_bash(tmp_path: Path) -> None:
     keys = 'eval "$(quorate completion bash)"\nquorate sh\ttwo_p\t--so\t\x01echo typed \nexit\n'
     path = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))

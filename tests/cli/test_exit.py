@@ -67,7 +67,6 @@ main()"""
     assert (ran.returncode, ran.stderr) == (-SIGINT, b"")
 
 
-@pytest.mark.slow
 def test_a_caller_may_have_closed_the_standard_files() -> None:
     """Otherwise, a connection would get the file descriptor of stdout, and receive the output."""
     command = f"{sys.executable} -m quorate protocols <&- >&-"
@@ -75,7 +74,6 @@ def test_a_caller_may_have_closed_the_standard_files() -> None:
     assert (ran.returncode, ran.stderr) == (0, b"")
 
 
-@pytest.mark.slow
 def test_a_closed_pipe_for_the_output_does_not_look_like_success() -> None:
     command = [sys.executable, "-m", "quorate", "protocols"]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
@@ -84,7 +82,6 @@ def test_a_closed_pipe_for_the_output_does_not_look_like_success() -> None:
     assert process.returncode == 141
 
 
-@pytest.mark.slow
 def test_output_to_a_full_disk_ends_with_a_clear_message() -> None:
     """A crash would suggest that a write failed when only its revision could not be printed."""
     command = f"{sys.executable} -m quorate protocols >/dev/full"
@@ -93,7 +90,6 @@ def test_output_to_a_full_disk_ends_with_a_clear_message() -> None:
     assert (ran.returncode, "No space left on device" in line) == (141, True)
 
 
-@pytest.mark.slow
 def test_output_that_is_cut_off_by_a_limit_is_reported(tmp_path: Path) -> None:
     """This happens at a disk quota. The file would look complete."""
     command = f"ulimit -f 0; {sys.executable} -Bm quorate protocols >{tmp_path / 'list'}"
@@ -102,7 +98,6 @@ def test_output_that_is_cut_off_by_a_limit_is_reported(tmp_path: Path) -> None:
     assert (ran.returncode, "File too large" in line) == (141, True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("stderr", ["&-", "/dev/full"])
 def test_a_closed_or_full_stderr_changes_no_exit_code(stderr: str) -> None:
     command = f"{sys.executable} -m quorate get a --endpoints 127.0.0.1:1 --timeout 0.1"

@@ -52,7 +52,6 @@ def test_a_handler_in_an_imported_module_is_named(
     assert "on_start;" in err.split()
 
 
-@pytest.mark.slow
 def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
     with parallel.executor_for(2, begin=hang_detector.watch) as pool:
         assert pool is not None

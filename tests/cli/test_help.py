@@ -4,7 +4,6 @@ import re
 import shlex
 
 import click
-import pytest
 
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
 from support.cli.runner import Quorate
@@ -18,7 +17,6 @@ def examples_in(help_text: str) -> list[str]:
     return [line.strip() for line in section[1].splitlines()] if section else []
 
 
-@pytest.mark.slow
 def test_every_help_fits_80_columns_and_has_an_example_of_its_command(quorate: Quorate) -> None:
     offenders = []
     for page in PAGES:
@@ -30,7 +28,6 @@ def test_every_help_fits_80_columns_and_has_an_example_of_its_command(quorate: Q
     assert offenders == []
 
 
-@pytest.mark.slow
 def test_every_example_parses(quorate: Quorate) -> None:
     offenders = []
     for page in PAGES:

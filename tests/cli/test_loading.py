@@ -31,7 +31,6 @@ HEAVY = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -54,12 +53,10 @@ def test_a_client_command_loads_neither_kernel_nor_workbench(command: str) -> No
     assert of_server <= {"quorate.server.conditions"}  # the doctor shares those with the metrics
 
 
-@pytest.mark.slow
 def test_a_server_loads_no_extra() -> None:
     assert not set(EXTRAS) & loaded_by("serve", "--config", "no.such.file")[2]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("package", "extra", "command"),
     [
@@ -84,7 +81,6 @@ def test_a_command_names_the_missing_extra(
     assert said.endswith(f"pip install 'quorate[{extra}]'")
 
 
-@pytest.mark.slow
 def test_the_help_of_every_command_needs_no_extra() -> None:
     missing = [*EXTRAS, "h2", "h11", "google", "psycopg", "uvloop", "prometheus_client"]
     code = (
@@ -96,7 +92,6 @@ def test_the_help_of_every_command_needs_no_extra() -> None:
     assert ran.returncode == 0, ran.stderr
 
 
-@pytest.mark.slow
 def test_commands_and_the_test_tools_load_without_the_modules_that_windows_lacks() -> None:
     code = (
         "import subprocess, sys; "
@@ -114,7 +109,6 @@ def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPat
     watch()
 
 
-@pytest.mark.slow
 def test_a_cluster_without_users_and_a_client_with_a_token_need_no_cryptography() -> None:
     code = """
 import sys; sys.modules["cryptography"] = None

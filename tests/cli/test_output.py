@@ -49,7 +49,6 @@ def written(
     return code, "".join(buffer.decode(encoding) for buffer in buffers)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "code", "shown"),
     [

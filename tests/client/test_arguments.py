@@ -91,7 +91,6 @@ async def call(function: Callable[..., Any], changed: str, value: object) -> Non
             await released
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*`with` statement:RuntimeWarning")
 @pytest.mark.parametrize("kind", [AsyncClient, Client])
 def test_no_argument_causes_a_foreign_exception(kind: Any, endpoints: str) -> None:

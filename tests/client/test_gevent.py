@@ -56,7 +56,6 @@ EVERYTHING = """
 """
 
 
-@pytest.mark.slow(except_for=["patched first"])
 @pytest.mark.parametrize("order", ORDERS)
 def test_greenlets_share_a_client(order: str, folder: Path) -> None:
     with Program(folder, *ORDERS[order], EVERYTHING) as program:
@@ -73,7 +72,6 @@ HOG = """
 """
 
 
-@pytest.mark.slow
 def test_a_lease_is_renewed_while_a_greenlet_computes(endpoints: str) -> None:
     by_name = endpoints.replace("127.0.0.1", "localhost")
     with Program(by_name, PATCH, CREATE, HOG) as program:

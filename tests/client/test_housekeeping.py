@@ -42,7 +42,6 @@ async def leave_keys(admin: quorate.AsyncClient, used_share: float, where: Any =
     return used
 
 
-@pytest.mark.slow
 @on_site
 async def test_closed_carts_never_fill_the_store(site: Site) -> None:
     await site.client.set_limits(quota_bytes=600_000)
@@ -59,7 +58,6 @@ async def test_a_store_with_enough_room_costs_no_request(site: Site) -> None:
     assert (read.call_count, write.call_count) == (0, 1)
 
 
-@pytest.mark.slow(except_for=["one replica"])
 @pytest.mark.parametrize("name", PACING_STORES)
 def test_one_put_has_keys_reclaimed_once_they_expire(name: str) -> None:
     async def program(where: Any) -> None:
@@ -157,7 +155,6 @@ async def client_of(root: quorate.AsyncClient, where: str, user: str) -> quorate
     return quorate.AsyncClient(where, namespace="shop", timeout=HANG_S)
 
 
-@pytest.mark.slow
 def test_a_user_reclaims_only_its_own_objects(tmp_path: Path) -> None:
     async def run(where: str) -> None:
         async with (

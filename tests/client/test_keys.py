@@ -155,7 +155,6 @@ async def test_a_key_lives_for_its_latest_ttl_and_leaves_no_lease(world: World) 
             await client.put("a", "", ttl=0)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_lease_outlives_its_keys_and_ends_unless_it_is_renewed(world: World) -> None:
     start_service(world)
@@ -179,7 +178,6 @@ async def test_a_lease_outlives_its_keys_and_ends_unless_it_is_renewed(world: Wo
         assert not await lease.revoke()
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_block_keeps_its_lease_through_crashes_and_reports_its_loss(world: World) -> None:
     start_service(world)
@@ -198,7 +196,6 @@ async def test_a_block_keeps_its_lease_through_crashes_and_reports_its_loss(worl
             await lease.revoke()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_limits_are_those_of_every_replica(world: World) -> None:
     start_service(world)

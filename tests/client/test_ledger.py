@@ -45,12 +45,10 @@ def doubled(fenced: bool, seeds: Iterable[int]) -> list[int]:
     return [run.seed for run in runs if run.result]
 
 
-@pytest.mark.slow
 def test_without_a_fence_rows_are_duplicated() -> None:
     assert len(doubled(False, range(4))) > 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds", [range(SEEDS), pytest.param(range(SEEDS, 200), marks=pytest.mark.nightly)], ids=len
 )

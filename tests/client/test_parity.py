@@ -106,7 +106,6 @@ def test_both_clients_are_created_alike() -> None:
     assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
 
 
-@pytest.mark.slow
 def test_the_blocking_client_works_in_a_thread_of_trio(tmp_path: Path) -> None:
     with quorate.Client(tmp_path) as client:
 
@@ -137,7 +136,6 @@ def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
             trio.run(call)
 
 
-@pytest.mark.slow
 def test_the_recipe_for_trio_releases_its_lock(folder: Path) -> None:
     """The holder starts unrelated work in trio's threads, and is then cancelled."""
     guide = (TESTS.parent / "docs/reference/locks.md").read_text()

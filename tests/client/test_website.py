@@ -2,13 +2,10 @@
 
 from pathlib import Path
 
-import pytest
-
 from campaigns.website import FAULTS, Website
 from support.servers.ports import free_port
 
 
-@pytest.mark.slow
 def test_a_website_keeps_its_orders_and_its_singleton_when_workers_die_or_hang(
     tmp_path: Path,
 ) -> None:

@@ -49,7 +49,6 @@ def command_in(error):
     return shlex.split(found[1])
 
 
-@pytest.mark.slow
 def test_a_folder_names_the_commands_that_bring_its_data_over(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     shutil.unpack_archive(EARLIER / "folder.zip", "old")
@@ -68,7 +67,6 @@ def test_a_folder_names_the_commands_that_bring_its_data_over(tmp_path, monkeypa
     assert_restored("FILE", "folder.json", tmp_path / "new")
 
 
-@pytest.mark.slow
 def test_a_replica_names_the_commands_that_bring_its_cluster_over(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("QUORATE_INSECURE", "true")
@@ -80,6 +78,5 @@ def test_a_replica_names_the_commands_that_bring_its_cluster_over(tmp_path, monk
     assert_restored("FILE", "paxos.json", tmp_path / "new")
 
 
-@pytest.mark.slow
 def test_an_old_backup_is_restored(tmp_path):
     assert_restored(EARLIER / "oldest.backup", "oldest.json", tmp_path / "new")

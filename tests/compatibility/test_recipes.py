@@ -30,7 +30,6 @@ def client(version: str, tmp_path: Path) -> Iterator[quorate.Client]:
         yield client
 
 
-@pytest.mark.slow
 def test_an_object_and_its_offline_directory_go_on(
     version: str, client: quorate.Client, tmp_path: Path
 ) -> None:
@@ -62,13 +61,11 @@ def test_an_object_and_its_offline_directory_go_on(
             failed.result()
 
 
-@pytest.mark.slow
 def test_a_state_machine_goes_on(client: quorate.Client) -> None:
     with client.state_machine("visits", Counter()) as visits:
         assert visits.submit(b"1") == b"8"
 
 
-@pytest.mark.slow
 def test_a_decision_stands_and_members_write_the_same_keys(
     version: str, client: quorate.Client
 ) -> None:

@@ -69,7 +69,6 @@ def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
     assert_same(recorded(version, "folder.json"), found, but=("fencing tokens",))
 
 
-@pytest.mark.slow
 @each_version
 @each_cluster
 def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path) -> None:

@@ -33,8 +33,6 @@ from support.paths import SUPPORT, TESTS
 from support.servers.server import Database
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 WRITERS = 16 if "QUORATE_SEEDS" in os.environ else 2
 NODES = {"multi_paxos": ["n1", "n2", "n3"], "pbft": ["n1", "n2", "n3", "n4"]}
 ORDERS = [

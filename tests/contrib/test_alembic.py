@@ -48,7 +48,6 @@ def migrate(folder: Path, url: str) -> None:
     subprocess.run([sys.executable, "-c", MIGRATE], cwd=folder, check=True, timeout=HANG_S)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["sqlite", *database_cases(["postgres", "mariadb"])])
 def test_a_migration_changes_only_the_tables_of_the_application(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest

@@ -36,7 +36,6 @@ def test_without_opentelemetry_the_import_names_the_extra(monkeypatch: pytest.Mo
         runpy.run_path(instrument.__code__.co_filename)
 
 
-@pytest.mark.slow
 def test_runs_and_messages_arrive_as_spans_and_metrics(tmp_path: Path) -> None:
     exporter, reader = InMemorySpanExporter(), InMemoryMetricReader()
     provider = TracerProvider()
@@ -116,7 +115,6 @@ def test_an_exception_without_a_text_passes_through_the_span_unchanged() -> None
     assert "Odd" in exporter.get_finished_spans()[0].status.description
 
 
-@pytest.mark.slow
 def test_a_delivery_continues_the_trace_and_a_repeated_one_links_to_it(tmp_path: Path) -> None:
     exporter, provider = InMemorySpanExporter(), TracerProvider()
     provider.add_span_processor(SimpleSpanProcessor(exporter))
@@ -143,7 +141,6 @@ def test_a_delivery_continues_the_trace_and_a_repeated_one_links_to_it(tmp_path:
     assert [link.context.span_id for link in repeated.links] == [sender.span_id]
 
 
-@pytest.mark.slow
 def test_a_hook_that_raises_fails_the_attempt_and_skips_the_function(tmp_path: Path) -> None:
     called = threading.Event()
     with Client(tmp_path, timeout=HANG_S) as client:
@@ -170,7 +167,6 @@ def test_a_hook_that_could_not_work_is_rejected(hook: Any, tmp_path: Path) -> No
         client.add_hook(hook)
 
 
-@pytest.mark.slow
 def test_the_recipe_for_sentry_checks_in_for_each_attempt(tmp_path: Path) -> None:
     guide = (ROOT / "docs/guides/worker-health.md").read_text()
     recipe = next(text for _, name, text in BLOCK.findall(guide) if "monitored.py" in name)

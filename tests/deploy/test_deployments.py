@@ -85,7 +85,6 @@ def test_replicas_listen_on_the_exposed_ports_and_write_to_their_own_volumes(
 
 
 @pytest.mark.nightly(except_for=["kubernetes"])
-@pytest.mark.slow
 @each_imitated
 def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
     describe: Describe, tmp_path: Path
@@ -133,7 +132,6 @@ def test_no_replica_can_read_roots_token_or_the_key_of_the_ca(
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @each_imitated
 def test_a_backup_is_restored_into_the_volumes(describe: Describe, tmp_path: Path) -> None:
     """One volume survives. The replicas start before the data arrives, as Kubernetes needs it."""

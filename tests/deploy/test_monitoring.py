@@ -149,7 +149,6 @@ def prometheus(directory: Path, targets: list[str], rules: str) -> Iterator[Prom
         yield Prometheus(port)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "rules",
     [

@@ -61,7 +61,6 @@ def test_the_simulator_reports_the_invariant() -> None:
     assert INVARIANT in (simulate(counters(limit=2), seed=0, faults=Faults()).violated or "")
 
 
-@pytest.mark.slow
 def test_a_replica_on_a_simulated_host_fails_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
     def send_heartbeat(self: Actor, ctx: Context) -> None:
         ctx.require(False, INVARIANT)

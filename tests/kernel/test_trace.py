@@ -161,7 +161,6 @@ print(trace.hash())
 """
 
 
-@pytest.mark.slow
 def test_the_hash_of_a_trace_does_not_depend_on_the_hash_seed() -> None:
     hashes = {
         subprocess.run(

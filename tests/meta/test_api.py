@@ -81,7 +81,6 @@ def test_importing_quorate_loads_nothing_else_of_it() -> None:
     }
 
 
-@pytest.mark.slow
 def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
     """pytest imports the plugin in each run of any project that has Quorate installed."""
     loaded = modules_after("import quorate.testing.pytest_plugin")
@@ -91,7 +90,6 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
     }  # fmt: skip
 
 
-@pytest.mark.slow
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
     assert not {"quorate.kernel", "quorate.server", "django", "numpy", "click"} & loaded

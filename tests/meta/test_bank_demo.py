@@ -72,7 +72,6 @@ def banks_shown(folder: Path, start: int) -> list[str]:
     return re.findall(r"ada \d+.* transfers", demo.output)
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.nightly("2")
 @pytest.mark.parametrize("starts", [1, 2])
 def test_each_start_resumes_the_bank_and_survives_a_failover(tmp_path: Path, starts: int) -> None:
@@ -86,7 +85,6 @@ def test_each_start_resumes_the_bank_and_survives_a_failover(tmp_path: Path, sta
         assert first != copies[0]
 
 
-@pytest.mark.slow
 def test_without_a_terminal_the_demo_exits_after_its_result(tmp_path: Path) -> None:
     with demo_in(tmp_path, 0, "echo", "Installed") as demo:
         await_output(demo, "state machine.*Multi-Paxos.*All copies agree.*Installed.*PBFT")
@@ -96,7 +94,6 @@ def test_without_a_terminal_the_demo_exits_after_its_result(tmp_path: Path) -> N
     assert [f"`{command}`" in readme for command in commands] == [True] * 3
 
 
-@pytest.mark.slow
 def test_the_dashboard_follows_the_running_demo(browser: Browser, tmp_path: Path) -> None:
     from playwright.sync_api import expect  # the quick tests run without Playwright
 

@@ -13,7 +13,6 @@ from support.prerequisites import program
 GRAPH = ImportGraph()
 
 
-@pytest.mark.slow
 def test_each_source_file_selects_tests_that_import_it() -> None:
     assert [label(file) for file in files() if not GRAPH.nearest_tests(file)] == []
 

@@ -32,7 +32,6 @@ def unreplaced_clocks(module: ast.Module) -> list[int]:
     return lines
 
 
-@pytest.mark.slow
 def test_the_package_keeps_no_reference_to_a_clock() -> None:
     found = {label(path): lines for path in files() if (lines := unreplaced_clocks(tree(path)))}
     for name in RECOGNIZE_CLOCKS:

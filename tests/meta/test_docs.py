@@ -47,7 +47,7 @@ TELEMETRY = (PACKAGE / "contrib/opentelemetry.py").read_text()
 type Offenders = Callable[[Callable[[Path, str], Iterable[str]]], list[str]]
 
 
-@pytest.fixture(params=["committed", pytest.param("generated", marks=pytest.mark.slow)])
+@pytest.fixture(params=["committed", "generated"])
 def offenders(request: pytest.FixtureRequest) -> Offenders:
     """Apply a rule to the path and the text of each page, and list what the rule finds."""
     if request.param == "generated":
@@ -105,7 +105,6 @@ def definitions(path: Path) -> Iterator[str]:
             yield from (f"{node.name}.{getattr(each, 'name', '')}" for each in node.body)
 
 
-@pytest.mark.slow
 def test_every_function_that_a_page_names_with_its_file_exists(offenders: Offenders) -> None:
     """Such as `runtime/wal.py:Wal.append`, relative to any folder of the package."""
 

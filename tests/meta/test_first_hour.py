@@ -35,7 +35,7 @@ from support.system.embedded import kill_replicas
 from support.waiting import HANG_S, wait_until
 from support.workbench.playground.player import Player
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 # The tests install this working tree, and not a version that has already been published.
 README = re.sub(r"(pip install '?)quorate\b", r"\1.", (ROOT / "README.md").read_text())

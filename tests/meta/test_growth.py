@@ -9,7 +9,6 @@ from docsite.markup import fill
 from quorate.store.replication.pbft.checkpoints import BACKLOG_RECORDS_MAX
 
 
-@pytest.mark.slow
 def test_round_trips_are_counted_on_the_wire() -> None:
     """Each creation needs the response to the previous one. A listing of 40 objects reads five
     pages, and the first two objects; the rest of the allowance is for heartbeats."""
@@ -30,7 +29,6 @@ def test_a_row_is_steep_if_it_outgrows_its_job(
     assert is_too_steep({"cpu_s": cpu_s, "power": power, "is_peer": False}) == is_steep
 
 
-@pytest.mark.slow
 def test_a_release_after_a_long_hold_takes_at_most_two_round_trips() -> None:
     """All 40 holders watch their keys. Each ends its watch and revokes its lease, which usually
     travel together. The rest of the allowance is for heartbeats."""

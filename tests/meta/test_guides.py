@@ -56,7 +56,6 @@ VARIES = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guide", GUIDES, ids=lambda path: path.stem)
 def test_every_block_of_a_guide_does_what_the_guide_says(
     guide: Path,

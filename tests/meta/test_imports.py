@@ -40,7 +40,6 @@ def test_the_contracts_of_import_linter_are_kept() -> None:
     assert result.returncode == 0, result.stdout + result.stderr
 
 
-@pytest.mark.slow
 def test_no_module_imports_itself_through_others() -> None:
     """Imports within functions count, too, and so do those for type checkers."""
     graph = {name: imports(ast.walk(tree(path))) & MODULES.keys() for name, path in MODULES.items()}
@@ -50,7 +49,6 @@ def test_no_module_imports_itself_through_others() -> None:
         pytest.fail(" imports ".join(reversed(error.args[1])))
 
 
-@pytest.mark.slow
 def test_kernel_and_protocols_use_no_clock_randomness_or_io() -> None:
     offenders = []
     for path in files():

@@ -5,12 +5,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from support.paths import SUPPORT, TESTS
 
 
-@pytest.mark.slow
 def test_a_folder_and_simulations_work_on_an_imitation_of_macos(
     tmp_path: Path,
 ) -> None:

@@ -74,7 +74,6 @@ def dead_links(page: Path, existing: Container[Path]) -> Iterator[str]:
             yield link
 
 
-@pytest.mark.slow
 def test_the_pages_of_measurements_are_up_to_date() -> None:
     """A committed copy of any other generated page counts as stale too."""
     assert stale_files(measurements.pages(), DOCS) == [], "run `make pages`, and commit the result"
@@ -99,7 +98,6 @@ def test_every_link_leads_to_a_file_and_an_anchor_in_the_repository() -> None:
     assert found == []
 
 
-@pytest.mark.slow
 def test_no_generated_page_is_committed_or_has_a_dead_link() -> None:
     assert repository() & generated_pages().keys() == set()
     existing = {*repository(), *generated_pages(), DOCS / "playground/index.html"}

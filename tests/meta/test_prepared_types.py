@@ -47,7 +47,6 @@ def unprepared_types(source: str) -> Iterator[ast.expr]:
                 yield kind
 
 
-@pytest.mark.slow
 def test_each_type_is_prepared_before_msgspec_uses_it() -> None:
     violations = [
         f"{file.relative_to(PACKAGE)}:{node.lineno}: {ast.unparse(node)}"
@@ -84,7 +83,6 @@ def hidden_types(source):
             yield from (f"{cls.name}.{name}" for name in names & members)
 
 
-@pytest.mark.slow
 def test_no_member_of_our_own_classes_hides_the_type_of_a_field():
     """`prepared` repairs that only in the classes of users."""
     assert [*hidden_types("class A:\n  data: bytes\n  bytes: int = 0")] == ["A.bytes"]

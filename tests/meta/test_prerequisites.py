@@ -66,7 +66,6 @@ def test_only_the_services_that_the_set_up_adds_are_disabled(
     assert calls == ["--quiet nginx stop", "nginx disable", "disable etcd.service"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("statement", "strict", "status", "ending"),
     [
@@ -101,7 +100,6 @@ def test_the_gate_of_ci_is_strict(tmp_path: Path) -> None:
     assert subprocess.check_output([ROOT / ".ci/run"], env=environment) == b"test-all 1\nlint 1\n"
 
 
-@pytest.mark.slow
 def test_no_test_runs_a_prerequisite_by_its_bare_name() -> None:
     """Such a test passes on a machine that has everything, and fails for other contributors."""
     names = "|".join(PACKAGE_OF)

@@ -89,7 +89,6 @@ def reasons(path: Path) -> set[str]:
     }
 
 
-@pytest.mark.slow
 @every_protocol
 def test_every_reason_to_ignore_an_event_occurs(protocol: Protocol) -> None:
     """It occurs in a seeded run of one of its worlds, or literally in a test of the protocol."""

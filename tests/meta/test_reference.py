@@ -71,14 +71,12 @@ def test_a_function_that_two_modules_export_is_described_once() -> None:
     assert len(re.findall(r"(?m)^::: quorate\.workbench\.(modelcheck\.)?check$", text)) == 1
 
 
-@pytest.mark.slow
 def test_each_argument_in_the_table_of_properties_has_its_own_line() -> None:
     page = reference.pages()[reference.PROPERTIES]
     assert "<br>`model`: " in page
     assert re.findall("Args:|Attributes:", page) == []
 
 
-@pytest.mark.slow
 def test_each_option_of_each_command_is_described_in_place_or_named_as_shared() -> None:
     """An option with its own default or text, as `--timeout` of `backup`, must stay in place."""
 
@@ -99,7 +97,6 @@ def test_each_option_of_each_command_is_described_in_place_or_named_as_shared() 
     assert page.count("The store to use.") == 1
 
 
-@pytest.mark.slow
 def test_each_role_and_message_is_described_on_the_page_of_its_protocol_or_behind_a_link() -> None:
     pages = catalogue.pages()
     for protocol in all_protocols():

@@ -86,7 +86,6 @@ def test_a_renamed_clone_gets_a_new_environment(clone: Path) -> None:
     assert not (renamed / ".venv/package").exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("signal", ["INT", "KILL"])
 def test_an_interrupted_installation_starts_from_scratch(clone: Path, signal: str) -> None:
     set_up(clone, "dev", fault=f"kill -{signal} $PPID")

@@ -22,7 +22,7 @@ from quorate.workbench.studies.lecture import claims
 from support.prerequisites import Missing, program
 from support.workbench.playground.player import GAMES, Player
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 TIMEOUT_MS = 120_000
 PLAYED_CLAIM = "agreement-is-safety-termination-is-liveness"
 SEARCHES = {

@@ -6,8 +6,6 @@ import inspect
 import re
 from pathlib import Path
 
-import pytest
-
 from support.meta.source import (
     NEED_A_PROJECT,
     PACKAGE,
@@ -28,7 +26,6 @@ def is_of_a_protocol(path: Path) -> bool:
     return CATALOGUE in path.parents and path != CATALOGUE / "__init__.py"
 
 
-@pytest.mark.slow
 def test_each_public_method_has_a_docstring() -> None:
     """An override is documented by the original, which ruff's rule for methods does not know."""
     paths = [path for path in files() if path.name != "__main__.py"]
@@ -65,7 +62,6 @@ def silent_methods(path: Path, cls: type) -> list[str]:
 LOCAL_ADDRESS = re.compile(r"/(root|home|tmp)/\w+|https?://[^ ]*(pypi|proxy)")
 
 
-@pytest.mark.slow
 def test_no_file_mentions_a_machine() -> None:
     found = []
     for path in tracked():

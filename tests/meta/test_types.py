@@ -52,7 +52,6 @@ def pyright(folder: Path) -> Errors:
     }
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("mypy")  # without its cache, it takes twice as long as pyright
 @pytest.mark.parametrize("checker", [mypy, pyright])
 def test_a_type_checker_rejects_the_mistakes_and_nothing_else(

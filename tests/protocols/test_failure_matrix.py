@@ -90,7 +90,6 @@ def crashes_of(
 # Every single crash.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("participants", [1, 2, 4])
 def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
     participants: int,
@@ -108,7 +107,6 @@ def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
             assert how in ("commits", "aborts"), crash
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("participants", [1, 2, 3])
 def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
     participants: int,
@@ -122,7 +120,6 @@ def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
         assert blocked == (crash.at.node == "tm" and all_voted and not told), crash
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [THREE, PAXOS])
 @pytest.mark.parametrize("participants", [1, 2, 3, 5])
 def test_3pc_and_paxos_commit_block_nowhere(protocol: str, participants: int) -> None:
@@ -132,7 +129,6 @@ def test_3pc_and_paxos_commit_block_nowhere(protocol: str, participants: int) ->
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_3pc_survives_every_two_crashes_of_a_run_with_timely_messages() -> None:
     settings = {"participants": 3}
     for one in crashes(THREE, **settings):
@@ -141,7 +137,6 @@ def test_3pc_survives_every_two_crashes_of_a_run_with_timely_messages() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @pytest.mark.parametrize("restart_ms", [pytest.param(1, marks=pytest.mark.nightly), LATE_MS])
 def test_3pc_survives_every_two_crashes_of_nodes_that_come_back(restart_ms: int) -> None:
     # With as many crashes as participants, this includes a total failure.
@@ -168,7 +163,6 @@ class FinishesUnacknowledged(three_phase_commit.Participant):
             self.finish(ctx, Outcome.COMMITTED)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("without", [CommitsUnacknowledged, FinishesUnacknowledged])
 def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[Actor]) -> None:
     # If no node restarts, all messages arrive before another node takes over, so acknowledgements
@@ -184,7 +178,6 @@ def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[A
 
 
 @pytest.mark.nightly("2")
-@pytest.mark.slow
 @pytest.mark.parametrize("faults", [1, 2])
 def test_paxos_commit_survives_its_leader_and_any_acceptors_that_it_tolerates(faults: int) -> None:
     settings = settings_of(PAXOS, faults=faults)

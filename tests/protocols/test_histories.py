@@ -135,7 +135,7 @@ each_scenario = pytest.mark.parametrize("scenario", SITUATIONS, ids=["paxos", "p
     "numbers",
     [
         *(
-            pytest.param(batch, id=f"from-{batch[0]}", marks=pytest.mark.slow)
+            pytest.param(batch, id=f"from-{batch[0]}")
             for batch in itertools.batched(SEEDS, SEEDS_PER_TEST, strict=True)
         ),
         pytest.param(range(SEEDS.stop, 2_000), id="further", marks=pytest.mark.nightly),
@@ -146,7 +146,6 @@ def test_histories_are_safe(scenario, numbers):
         assert scenario.run(seed).violated is None, f"seed {seed}"
 
 
-@pytest.mark.slow
 @each_scenario
 def test_histories_reach_the_rare_paths(scenario):
     """A scenario whose clusters stalled early would be safe too, but would reach little."""
@@ -158,7 +157,6 @@ def test_histories_reach_the_rare_paths(scenario):
     assert missing == set()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "function", "old", "new"), MISTAKES.values(), ids=MISTAKES)
 def test_a_mistake_violates_a_property(
     scenario: ModuleType, function: Any, old: str, new: str

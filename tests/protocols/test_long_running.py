@@ -82,7 +82,6 @@ class Network(Cast):
         self.take(name, Start())
 
 
-@pytest.mark.slow
 def test_each_runs_on_real_processes_through_a_kill_and_a_restart_of_all() -> None:
     command = [sys.executable, "-m", "campaigns.long_runs", "120"]
     environment = os.environ | {"PYTHONPATH": str(ROOT / "tests")}
@@ -90,7 +89,6 @@ def test_each_runs_on_real_processes_through_a_kill_and_a_restart_of_all() -> No
     assert [line.partition(":")[0] for line in printed.decode().splitlines()] == list(SUBJECTS)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", FED)
 def test_equal_payloads_under_random_faults(name: str) -> None:
     settings = {"messages": 3} if name == "abcast_by_consensus" else {}

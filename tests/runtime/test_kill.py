@@ -6,8 +6,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from quorate.kernel import NodeId, Output
 from quorate.runtime import Node, run
 from quorate.runtime.wal import Wal
@@ -16,7 +14,6 @@ from support.runtime.fixtures import CLUSTER, Box, Put, Saved
 LIVES = 6
 
 
-@pytest.mark.slow
 def test_a_kill_loses_nothing_that_was_confirmed(tmp_path: Path) -> None:
     draw = random.Random(1)
     emitted = 0

@@ -10,7 +10,6 @@ from quorate.protocols import all_protocols, class_at
 from quorate.runtime import recording
 
 
-@pytest.mark.slow
 def test_every_actor_of_every_world_can_be_stored_and_restored() -> None:
     count = 0
     for protocol in all_protocols():

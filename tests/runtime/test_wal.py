@@ -98,7 +98,6 @@ def test_every_prefix_recovers_the_batches_that_lie_in_it(
         assert open_wal(directory).actor == again[-1]
 
 
-@pytest.mark.slow
 def test_every_single_prefix_of_a_small_log_recovers(tmp_path: Path) -> None:
     states, ends, content = written(tmp_path / "whole", *BATCHES)
     for cut in range(ends[0], ends[-1] + 1):
@@ -112,7 +111,6 @@ def test_every_single_prefix_of_a_small_log_recovers(tmp_path: Path) -> None:
         wal.close()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("record", [0, 1, 2])
 def test_a_flipped_bit_anywhere_in_a_synced_record_is_rejected_with_its_offset(
     tmp_path: Path, record: int
@@ -132,7 +130,6 @@ def test_a_flipped_bit_anywhere_in_a_synced_record_is_rejected_with_its_offset(
     assert open_wal(tmp_path).actor == states[-1]
 
 
-@pytest.mark.slow
 def test_a_flipped_bit_in_the_header_is_rejected(tmp_path: Path) -> None:
     _, ends, content = written(tmp_path, *BATCHES)
     for at in range(ends[0]):

@@ -361,7 +361,6 @@ def put_of(size: int) -> bytes:
     return pack([messages.Write(1, 1, 1, 0, [messages.Put(b"k", bytes(size))])])
 
 
-@pytest.mark.slow
 def test_a_pbft_replica_drops_what_would_be_expensive_to_execute() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         await root.put("key", "")
@@ -385,7 +384,6 @@ def test_a_pbft_replica_drops_what_would_be_expensive_to_execute() -> None:
     in_cluster(work)
 
 
-@pytest.mark.slow
 def test_an_expensive_operation_delays_the_next_one_of_its_token() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         await root.put("key", "")
@@ -398,7 +396,6 @@ def test_an_expensive_operation_delays_the_next_one_of_its_token() -> None:
     in_cluster(work)
 
 
-@pytest.mark.slow
 def test_the_client_of_a_pbft_cluster_stays_within_those_limits() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         await root.put("large", bytes(500_000))

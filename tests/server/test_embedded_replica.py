@@ -57,7 +57,6 @@ def colour(client: Client) -> bytes:
     return client.get("colour").value
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_bootstrap_needs_all_hosts_and_later_calls_need_two(
     hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -78,7 +77,6 @@ def test_the_bootstrap_needs_all_hosts_and_later_calls_need_two(
     assert secret[4:36] not in "".join([error, caplog.text, repr(second), *commands, *files])
 
 
-@pytest.mark.slow
 def test_a_trial_on_one_host_fails_the_bootstrap_of_three(
     hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -96,7 +94,6 @@ def test_a_trial_on_one_host_fails_the_bootstrap_of_three(
     wait_until(lambda: f"quorate member add {hosts.endpoints[1]}" in caplog.text)
 
 
-@pytest.mark.slow
 def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHosts) -> None:
     async def put() -> None:
         async with AsyncClient(hosts.init(2), timeout=HANG_S) as client:
@@ -109,7 +106,6 @@ def test_an_asyncio_client_starts_all_replicas_of_its_machine(hosts: EmbeddedHos
     assert (hosts.pid(0), hosts.pid(1)) == pids  # they have outlived the first client
 
 
-@pytest.mark.slow
 def test_a_busy_program_confirms_its_reads_at_the_replicas_of_other_hosts(
     hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -131,7 +127,6 @@ def test_a_busy_program_confirms_its_reads_at_the_replicas_of_other_hosts(
     assert colour(reader) == b"red"
 
 
-@pytest.mark.slow
 def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
     hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -146,7 +141,6 @@ def test_an_idle_program_keeps_its_replica_running_until_it_closes_its_client(
     wait_until(lambda: not replica_processes(hosts.state))
 
 
-@pytest.mark.slow
 def test_a_leader_whose_last_program_has_ended_hands_over(
     hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -166,7 +160,6 @@ def test_a_leader_whose_last_program_has_ended_hands_over(
     assert colour(clients[0]) == b"green"
 
 
-@pytest.mark.slow
 def test_a_replica_is_upgraded_once_no_program_has_the_old_release(
     hosts: EmbeddedHosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -187,7 +180,6 @@ def test_a_replica_is_upgraded_once_no_program_has_the_old_release(
         assert colour(new) == b"green"
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_hosts_that_are_deployed_together_restart_one_by_one() -> None:
     waiting = {position: RestartDelay(0) for position in range(3)}
     back_at = []
@@ -202,7 +194,6 @@ def test_hosts_that_are_deployed_together_restart_one_by_one() -> None:
     assert RestartDelay(0).is_over(RESTART_DELAY_MAX_S, 0, all_connected=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("offset", [0, 100], ids=["client port", "peer port"])
 def test_a_busy_port_fails_calls_until_it_is_free(hosts: EmbeddedHosts, offset: int) -> None:
     host, port = address(hosts.endpoints[0])
@@ -213,7 +204,6 @@ def test_a_busy_port_fails_calls_until_it_is_free(hosts: EmbeddedHosts, offset: 
     assert client.get("colour") is None
 
 
-@pytest.mark.slow
 def test_a_host_with_a_mistake_gets_an_error_while_the_others_work(hosts: EmbeddedHosts) -> None:
     other_secret = hosts.init(3)
     first, _, third = hosts.start(3)
@@ -232,7 +222,6 @@ def test_a_host_with_a_mistake_gets_an_error_while_the_others_work(hosts: Embedd
     assert colour(third) == b"green"
 
 
-@pytest.mark.slow
 def test_an_edited_list_of_hosts_creates_no_store(
     hosts: EmbeddedHosts, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -253,7 +242,6 @@ def test_an_edited_list_of_hosts_creates_no_store(
     wait_until(lambda: f"member add {hosts.endpoints[2]}" in caplog.text)
 
 
-@pytest.mark.slow
 def test_only_the_string_says_where_the_data_is(hosts: EmbeddedHosts, tmp_path: Path) -> None:
     hosts.start(1)[0].put("colour", "green")
     hosts.stop()
@@ -267,7 +255,6 @@ def test_only_the_string_says_where_the_data_is(hosts: EmbeddedHosts, tmp_path: 
     error_with(client, "mount the volumes", str(hosts.folder(0)))
 
 
-@pytest.mark.slow
 def test_a_new_cluster_is_created_from_the_folder_of_a_survivor(
     hosts: EmbeddedHosts, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -283,7 +270,6 @@ def test_a_new_cluster_is_created_from_the_folder_of_a_survivor(
     assert colour(hosts.client(0, capsys.readouterr().out)) == b"green"
 
 
-@pytest.mark.slow
 def test_a_new_secret_keeps_the_data_and_excludes_the_old_token(hosts: EmbeddedHosts) -> None:
     hosts.start(1)[0].put("colour", "green")
     leaked = resolve(hosts.string).credentials
@@ -296,7 +282,6 @@ def test_a_new_secret_keeps_the_data_and_excludes_the_old_token(hosts: EmbeddedH
         colour(thief)
 
 
-@pytest.mark.slow
 def test_commands_that_inspect_start_no_replica(hosts: EmbeddedHosts, tmp_path: Path) -> None:
     os.environ["QUORATE"] = hosts.init(1)
     assert quorate(["status"]) != 0
@@ -306,7 +291,6 @@ def test_commands_that_inspect_start_no_replica(hosts: EmbeddedHosts, tmp_path: 
         assert not hosts.state.exists(), command
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["bootstrap --wait 0.1", "doctor --timeout 0.1"])
 def test_a_command_that_reaches_no_replica_names_the_variable_for_nat(
     hosts: EmbeddedHosts, capsys: pytest.CaptureFixture[str], command: str
@@ -318,7 +302,6 @@ def test_a_command_that_reaches_no_replica_names_the_variable_for_nat(
     assert "QUORATE_NODE" in "".join(capsys.readouterr())
 
 
-@pytest.mark.slow
 def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
     hosts: EmbeddedHosts, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -344,7 +327,6 @@ def test_the_data_of_a_folder_moves_to_a_cluster_on_which_the_commands_work(
     assert "alice" in run("whoami", "--endpoints", alice, "--timeout", HANG_S)
 
 
-@pytest.mark.slow
 def test_serve_takes_over_from_a_program_and_hands_back(
     hosts: EmbeddedHosts, tmp_path: Path
 ) -> None:

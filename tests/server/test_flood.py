@@ -23,7 +23,6 @@ def test_the_corpus_has_attacks_for_every_port() -> None:
         assert {attack.shape for attack in attacks} <= set(SHAPES[target.wire])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 def test_a_flood_costs_neither_a_lock_nor_the_leader(
     protocol: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

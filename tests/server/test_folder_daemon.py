@@ -59,7 +59,6 @@ def die_with_a_lock(folder: Path, ttl_s: float) -> None:
         os._exit(0)
 
 
-@pytest.mark.slow
 def test_a_lock_expires_while_no_process_serves_the_folder(folder: Path) -> None:
     require_linux()
     ttl_s = 3.0
@@ -75,7 +74,6 @@ def test_a_lock_expires_while_no_process_serves_the_folder(folder: Path) -> None
         pass
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_client_without_endpoints_uses_a_folder(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -95,7 +93,6 @@ def test_a_client_without_endpoints_uses_a_folder(
         assert client.get("colour")
 
 
-@pytest.mark.slow
 def test_commands_use_the_same_folder_and_only_writes_create_it(
     folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -125,7 +122,6 @@ def test_commands_use_the_same_folder_and_only_writes_create_it(
     assert capsys.readouterr().out == "green\n"
 
 
-@pytest.mark.slow
 def test_processes_share_a_folder_however_they_were_started(folder: Path) -> None:
     """This includes clients that were used before a fork, as with gunicorn --preload."""
     client = Client(folder, timeout=HANG_S)
@@ -148,7 +144,6 @@ def test_processes_share_a_folder_however_they_were_started(folder: Path) -> Non
     client.close()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "rounds", [1, pytest.param(40, marks=pytest.mark.nightly)], ids=["", "often"]
 )
@@ -167,7 +162,6 @@ def test_no_acknowledged_write_is_lost_or_repeated_when_servers_die_or_hang(
     workers.judge()
 
 
-@pytest.mark.slow
 def test_a_folder_is_served_again_when_its_socket_was_removed(folder: Path) -> None:
     """A program that cleans /tmp may remove it while the server runs."""
     with Client(folder, timeout=HANG_S) as client:
@@ -179,7 +173,6 @@ def test_a_folder_is_served_again_when_its_socket_was_removed(folder: Path) -> N
     assert item.value == b"green"
 
 
-@pytest.mark.slow
 def test_a_process_forked_while_a_server_started_does_not_block_the_client(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -197,7 +190,6 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
         os.close(os.open(pipe, os.O_WRONLY | os.O_NONBLOCK))  # raises if the process has ended
 
 
-@pytest.mark.slow
 def test_one_client_of_a_process_starts_a_server_while_another_client_is_slow(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -215,7 +207,6 @@ def test_one_client_of_a_process_starts_a_server_while_another_client_is_slow(
             assert len(started) == count
 
 
-@pytest.mark.slow
 def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -238,7 +229,6 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
         silent.close()
 
 
-@pytest.mark.slow
 def test_a_renamed_folder_keeps_its_data_when_its_server_dies(folder: Path) -> None:
     """A restored folder is renamed, because it has another name until it is complete."""
     with Client(folder, timeout=HANG_S) as client:
@@ -251,7 +241,6 @@ def test_a_renamed_folder_keeps_its_data_when_its_server_dies(folder: Path) -> N
     assert item.value == b"green"
 
 
-@pytest.mark.slow
 def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
@@ -263,7 +252,6 @@ def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
         assert client.get("colour") is None
 
 
-@pytest.mark.slow
 def test_a_client_is_told_if_an_older_copy_replaces_its_folder(folder: Path) -> None:
     def is_told() -> bool:
         try:
@@ -284,7 +272,6 @@ def test_a_client_is_told_if_an_older_copy_replaces_its_folder(folder: Path) -> 
         assert client.get("later") is None
 
 
-@pytest.mark.slow
 def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder: Path) -> None:
     data = folder / "folder-12345678"
     data.mkdir(parents=True)
@@ -292,7 +279,6 @@ def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder
     expect_unavailable(folder, f"`quorate backup FILE --survivor {data}`")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("names", [local_sockets.FD_DIRECTORY, "/none, as on macOS"])
 def test_a_folder_may_have_a_long_path(
     names: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -307,14 +293,12 @@ def test_a_folder_may_have_a_long_path(
         local_sockets.check_listening(folder / SOCKET)
 
 
-@pytest.mark.slow
 def test_the_name_of_a_folder_need_not_be_valid_text(tmp_path: Path) -> None:
     folder = tmp_path / os.fsdecode(b"caf\xe9")
     folder.mkdir()
     assert folder_config(folder).clients()["n1"].encode().startswith(os.fsencode(tmp_path))
 
 
-@pytest.mark.slow
 def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
@@ -325,7 +309,6 @@ def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
     expect_unavailable(folder, "--survivor")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lost", ["folder-????????", "folder-*/*.wal"])
 def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
     lost: str, folder: Path, capsys: pytest.CaptureFixture[str]
@@ -342,7 +325,6 @@ def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
     expect_unavailable(folder, "`quorate restore`")
 
 
-@pytest.mark.slow
 def test_a_folder_with_two_stores_is_rejected(tmp_path: Path) -> None:
     """A copy was written over another store, and either of them might be served by chance."""
     for name in ("folder-00000001", "folder-00000002"):
@@ -351,7 +333,6 @@ def test_a_folder_with_two_stores_is_rejected(tmp_path: Path) -> None:
         folder_config(tmp_path)
 
 
-@pytest.mark.slow
 def test_clients_are_told_why_a_folder_cannot_be_served(folder: Path) -> None:
     folder.write_text("a file")
     expect_unavailable(folder / "inside", "Not a directory")

@@ -21,8 +21,6 @@ from quorate.store.api.folder_layout import LOCK_FILE
 from support.prerequisites import require_linux
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 HANG_SAMPLES = 3
 """After how many samples an idle server counts as hung in these tests."""
 

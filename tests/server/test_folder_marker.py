@@ -31,7 +31,6 @@ def kernel(name: str) -> Iterator[int]:
         yield lock.fileno()
 
 
-@pytest.mark.slow
 def test_a_client_is_rejected_while_another_kernel_serves_the_folder(tmp_path: Path) -> None:
     """The folder is usable as soon as the other server has ended."""
     with Client(tmp_path) as client, Client(tmp_path, timeout=HANG_S) as later:
@@ -67,7 +66,6 @@ def test_a_restart_on_the_same_kernel_does_not_wait(tmp_path: Path) -> None:
     assert not sleep.called
 
 
-@pytest.mark.slow
 def test_a_marker_from_before_a_reboot_is_removed(tmp_path: Path) -> None:
     """Nobody responds to it, as in a copy of a folder that was in use."""
     (tmp_path / LEFT_OVER).touch()
@@ -76,7 +74,6 @@ def test_a_marker_from_before_a_reboot_is_removed(tmp_path: Path) -> None:
     assert not (tmp_path / LEFT_OVER).exists()
 
 
-@pytest.mark.slow
 def test_a_server_exits_when_another_kernel_has_taken_its_folder(tmp_path: Path) -> None:
     """The server's machine was suspended for so long that its marker was removed."""
     with Client(tmp_path, timeout=HANG_S) as client, (tmp_path / LOCK_FILE).open("a") as lock:

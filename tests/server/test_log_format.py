@@ -5,8 +5,6 @@ import logging
 import sys
 from pathlib import Path
 
-import pytest
-
 from quorate import LocalCluster
 from quorate.server.log_format import JsonFormatter, TextFormatter
 from support.waiting import wait_until
@@ -24,7 +22,6 @@ def test_a_line_has_the_time_in_utc_and_json_keeps_a_traceback_in_one_line() -> 
     assert json.loads(line)["exception"].endswith("ValueError: broken")
 
 
-@pytest.mark.slow
 def test_a_replica_logs_its_election_as_json(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, 0, options={"n1": ["--log-format", "json"]}):
         wait_until(lambda: "election" in (tmp_path / "n1.log").read_text())

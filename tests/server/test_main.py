@@ -39,7 +39,6 @@ def test_a_second_start_does_not_disturb_what_the_running_replica_is_fetching(
     assert fetched.exists()
 
 
-@pytest.mark.slow
 def test_a_log_does_not_grow_with_each_start(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -24,7 +24,6 @@ WRITES = 'quorate_server_requests_total{type="write"}'
 READS = 'quorate_server_requests_total{type="read"}'
 
 
-@pytest.mark.slow
 def test_metrics_follow_what_clients_do_and_reveal_none_of_it(tmp_path: Path) -> None:
     async def body() -> None:
         async with (
@@ -146,7 +145,6 @@ def test_a_port_that_is_taken_is_logged_and_stops_no_replica(
     asyncio.run(body())
 
 
-@pytest.mark.slow
 def test_a_replica_without_the_port_and_a_folder_load_no_http_library(tmp_path: Path) -> None:
     program = """
 import asyncio, pathlib, sys

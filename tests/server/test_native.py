@@ -147,7 +147,6 @@ class Port:
         return transport
 
 
-@pytest.mark.slow
 def test_unauthenticated_connections_are_evicted_from_the_busiest_host() -> None:
     port = Port(limit=32)
     clients = [port.connect("valid") for _ in range(29)]

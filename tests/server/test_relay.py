@@ -4,8 +4,6 @@ import asyncio
 from typing import Any
 from unittest import mock
 
-import pytest
-
 from quorate.admin.doctor.cluster import diagnose
 from quorate.admin.doctor.findings import FindingCode
 from quorate.admin.members.reconfigure import reconfigure, reports_by_node
@@ -38,7 +36,6 @@ def test_nothing_is_relayed_for_a_client_that_has_disconnected() -> None:
     asyncio.run(main())
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_forwarding_starts_before_the_client_is_told(world: World) -> None:
     """The client may respond at once, and its bytes are not meant for this replica."""
@@ -51,7 +48,6 @@ async def test_forwarding_starts_before_the_client_is_told(world: World) -> None
     assert calls.index("set_protocol") < calls.index("write")
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_leader_whose_name_resolves_slowly_is_found_by_a_later_attempt(
     world: World,
@@ -72,7 +68,6 @@ async def test_a_leader_whose_name_resolves_slowly_is_found_by_a_later_attempt(
     assert client.set_protocol.called
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_operators_who_reach_one_replica_can_change_members_and_see_the_leader(
     world: World,

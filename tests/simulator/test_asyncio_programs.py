@@ -67,7 +67,6 @@ def test_as_completed_starts_coroutines_in_the_order_given() -> None:
     assert run(scenario) == list(range(50))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "begin",
     [

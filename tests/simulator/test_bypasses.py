@@ -41,7 +41,6 @@ def _by_c(path: Path) -> None:
     LIBC.close(LIBC.creat(bytes(path), 0o600))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [Host.lose_power, lambda h: h.disk.fail(), lambda h: h.disk.fill()]
 )

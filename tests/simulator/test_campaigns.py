@@ -73,7 +73,6 @@ def test_a_coroutine_may_run_a_simulation_and_continue() -> None:
     asyncio.run(main())
 
 
-@pytest.mark.slow
 def test_seeds_run_in_several_threads_as_they_do_alone() -> None:
     async def program() -> float:
         began = time.monotonic()
@@ -108,7 +107,6 @@ def test_a_cancelled_scenario_is_reported_as_failed_with_its_seed() -> None:
         simulate(cancelled, seeds=2)
 
 
-@pytest.mark.slow
 def test_a_failure_names_the_faults_that_cause_it_and_repeats(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -124,7 +122,6 @@ def test_a_failure_names_the_faults_that_cause_it_and_repeats(
     assert str(repeated.value).splitlines()[-5:] == text.splitlines()[-5:]
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("False")
 @pytest.mark.parametrize("in_group", [False, True])
 def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:
@@ -147,7 +144,6 @@ def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:
         assert re.search(r"cause it:\n.* crash .*\nwhat happened", str(failed.value))
 
 
-@pytest.mark.slow
 @simulate(seeds=5)
 async def test_a_scenario_is_a_test(world: World, tmp_path: Path) -> None:
     """Its other parameters are fixtures."""
@@ -171,7 +167,6 @@ def _compute() -> None:
 LOCK = threading.Lock()  # created before the simulation
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("blocks", [_compute, LOCK.acquire])
 def test_a_program_that_blocks_its_loop_is_found(
     blocks: Callable[[], object], monkeypatch: pytest.MonkeyPatch
@@ -206,7 +201,6 @@ def test_a_failure_is_reported_in_time_although_not_all_faults_were_tried(
     assert len(runs) == 1
 
 
-@pytest.mark.slow
 def test_leaving_out_a_fault_does_not_change_the_others() -> None:
     every = run_seed(patient, 1)
     some = run_seed(patient, 1, frozenset({1}))
@@ -214,7 +208,6 @@ def test_leaving_out_a_fault_does_not_change_the_others() -> None:
     assert sum(some.counts.values()) <= 1
 
 
-@pytest.mark.slow
 def test_a_seed_gives_the_same_run_in_every_process() -> None:
     paths = os.pathsep.join([str(ROOT / "src"), str(ROOT / "tests")])
     processes = [
@@ -301,7 +294,6 @@ def test_faults_of_an_unknown_kind_are_rejected_with_a_list_of_all_kinds() -> No
         simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 def test_faults_of_an_unknown_host_are_rejected() -> None:
     async def scenario(world: World) -> None:
         world.host("server").run(asyncio.sleep, 10)

@@ -16,7 +16,6 @@ from support.host_programs import here, run
 from support.simulator import World, run_seed
 
 
-@pytest.mark.slow
 def test_random_numbers_and_clocks_depend_on_the_seed_and_are_restored() -> None:
     async def scenario(world: World) -> Any:
         def draw() -> Any:
@@ -31,7 +30,6 @@ def test_random_numbers_and_clocks_depend_on_the_seed_and_are_restored() -> None
     assert (time.time, time.monotonic, os.open, os.urandom) == calls
 
 
-@pytest.mark.slow
 def test_unseeded_generators_of_a_program_repeat() -> None:
     async def scenario(world: World) -> Any:
         def draw() -> Any:
@@ -47,7 +45,6 @@ def test_unseeded_generators_of_a_program_repeat() -> None:
     assert random.Random().random() != random.Random().random()
 
 
-@pytest.mark.slow
 def test_time_based_uuids_do_not_depend_on_the_previous_run() -> None:
     async def scenario(world: World) -> Any:
         return await here(world, "a", lambda: [uuid.uuid7() for _ in range(2)])

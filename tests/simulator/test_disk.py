@@ -32,7 +32,6 @@ def test_numbers_are_written_as_bytes() -> None:
     assert run(scenario) == (11, array("I", [1, 2]).tobytes() + b"end")
 
 
-@pytest.mark.slow
 def test_a_power_loss_discards_what_was_not_forced() -> None:
     async def scenario(world: World) -> tuple[bytes, bool]:
         host = world.host("a")
@@ -56,7 +55,6 @@ def test_a_power_loss_discards_what_was_not_forced() -> None:
     assert {exists for _, exists in found} == {False, True}
 
 
-@pytest.mark.slow
 def test_after_a_power_loss_a_replaced_file_is_the_old_or_the_new_one() -> None:
     async def scenario(world: World) -> bytes:
         host = world.host("a")
@@ -109,7 +107,6 @@ def test_a_file_stays_when_its_replacement_is_missing() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_long_write_may_be_torn_at_a_sector() -> None:
     async def scenario(world: World) -> bytes:
         host = world.host("a")

@@ -51,7 +51,6 @@ def _after_a_power_loss(write: Callable[[Path], object]) -> set[str]:
 
 
 @pytest.mark.nightly("_by_descriptor", "_by_relative_path", "_by_copy", "_by_open")
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "write",
     [_by_open, _by_descriptor, _by_relative_path, _by_copy, lambda p: p.write_bytes(b"new")],
@@ -62,7 +61,6 @@ def test_a_file_that_was_overwritten_without_fsync_may_be_old_new_or_empty(
     assert _after_a_power_loss(write) == {"old", "new", ""}
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("a")
 @pytest.mark.parametrize("mode", ["a", "r"])
 def test_fsync_keeps_the_data_whichever_file_object_it_is_given(mode: str) -> None:

@@ -23,7 +23,6 @@ plugin_registry.PLUGINS.append("plugin")
 """
 
 
-@pytest.mark.slow
 def test_the_run_that_imports_a_module_equals_the_next_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

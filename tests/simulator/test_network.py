@@ -67,7 +67,6 @@ def test_a_port_may_be_given_as_text() -> None:
     assert run(scenario) == b"hello"
 
 
-@pytest.mark.slow
 def test_an_end_of_stream_that_arrives_with_data_is_noticed() -> None:
     async def scenario(world: World) -> bytes:
         async def answer(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

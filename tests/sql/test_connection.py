@@ -22,7 +22,6 @@ DIALECTS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", driver_cases(DRIVERS))
 def test_statements_take_parameters_and_return_rows(
     name: str, request: pytest.FixtureRequest
@@ -41,7 +40,6 @@ def test_statements_take_parameters_and_return_rows(
     driver.run(driver.new_database(request), body)
 
 
-@pytest.mark.slow
 def test_engines_and_pools_are_rejected(postgres: Database) -> None:
     """They would run each statement in a transaction of its own."""
 

@@ -20,8 +20,6 @@ from support.servers.mariadb import imitate_mysql, rewrite_statements
 from support.servers.marks import MARKS, driver_cases
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 LEVELS = "READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"
 SERVERS = {
     "postgres": "postgres",

@@ -29,7 +29,6 @@ GRACE_S = 1
 
 writer = partial(Held, lineage=1)
 reader = partial(Held, lineage=1, shared=True)
-pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)

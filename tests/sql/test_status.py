@@ -25,7 +25,6 @@ from support.server.monitored import monitored_replica
 from support.simulator import World, simulate, start_service
 
 
-@pytest.mark.slow
 def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, ["n1"])) as client:
@@ -45,7 +44,6 @@ def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() ->
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_time_of_a_record_advances_only_while_its_writer_counts(world: World) -> None:
     """A relay whose database hangs goes on publishing its last count, which must grow old."""
@@ -76,7 +74,6 @@ def test_a_value_that_is_no_record_is_ignored(value: bytes) -> None:
     ) == [status]
 
 
-@pytest.mark.slow
 def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> None:
     now = time.time()
     statuses = [
@@ -105,7 +102,6 @@ def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> N
     assert not [series for series in metrics if "hidden" in series]
 
 
-@pytest.mark.slow
 def test_the_metrics_show_the_age_of_a_report_until_its_job_is_forgotten(tmp_path: Path) -> None:
     """A relay last reported 1,000 s ago, and a coordinator 2,000 s ago. Quorate 0.4.0 relays the
     outbox "earlier", and writes no time."""

@@ -39,7 +39,6 @@ def with_token(cluster: LocalCluster, token: str) -> Client:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: Any) -> None:
     nodes = 4 if protocol == "pbft" else 1
@@ -104,7 +103,6 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
         assert len(events(cluster, "n1", audit="user.removed", name="web")) == 1
 
 
-@pytest.mark.slow
 def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
     require_linux()
     source = "127.0.0.9"
@@ -210,7 +208,6 @@ def test_a_user_without_permissions_cannot_write_to_the_audit_log(
     assert [event["user"] for event in audit_events.find("lock.broken")] == ["alice"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 def test_deleting_and_importing_an_object_are_written(tmp_path: Path, protocol: Any) -> None:
     nodes = 4 if protocol == "pbft" else 1

@@ -35,7 +35,6 @@ def cluster(tmp_path: Path) -> Iterator[LocalCluster]:
         yield running
 
 
-@pytest.mark.slow
 def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
     with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "v") == 1
@@ -59,7 +58,6 @@ def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
         assert client.get("k") is None
 
 
-@pytest.mark.slow
 def test_many_callers_share_one_client(cluster: LocalCluster) -> None:
     async def work() -> list[int]:
         async with AsyncClient(cluster.endpoints, timeout=HANG_S) as client:
@@ -68,7 +66,6 @@ def test_many_callers_share_one_client(cluster: LocalCluster) -> None:
     assert sorted(asyncio.run(work())) == list(range(1, 2001))
 
 
-@pytest.mark.slow
 def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluster) -> None:
     """A replica, the leader, or all replicas are killed repeatedly during concurrent writes."""
     draw = random.Random(7)
@@ -112,7 +109,6 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
             assert int(item.value) >= number
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
     with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "1") == 1
@@ -125,7 +121,6 @@ def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
     assert cluster.leader() != old
 
 
-@pytest.mark.slow
 def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalCluster) -> None:
     with Client(cluster.endpoints, timeout=HANG_S) as client:
         for number in range(100):
@@ -137,7 +132,6 @@ def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalC
         assert [int(item.value) for item in client.range(start="k")] == list(range(100))
 
 
-@pytest.mark.slow
 def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one(
     cluster: LocalCluster,
 ) -> None:
@@ -159,13 +153,11 @@ def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one
     assert (item.value, happened and happened.revision) in [(b"1", None), (b"2", revision + 1)]
 
 
-@pytest.mark.slow
 def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
     with Client([f"127.0.0.1:{free_port()}"], timeout=0.3) as client, pytest.raises(Unavailable):
         client.put("k", "3")
 
 
-@pytest.mark.slow
 def test_a_value_that_is_too_long_is_rejected_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
         Client(cluster.endpoints, timeout=HANG_S) as client,
@@ -174,7 +166,6 @@ def test_a_value_that_is_too_long_is_rejected_before_it_is_sent(cluster: LocalCl
         client.put("k", b"x" * (limits.VALUE_BYTES_MAX + 1))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("garbage", [b"GET / HTTP/1.1\r\n\r\n", b"\xff" * 64, b"\0\0\0\x04abcd"])
 def test_garbage_on_either_port_ends_only_its_own_connection(
     cluster: LocalCluster, garbage: bytes
@@ -190,7 +181,6 @@ def test_garbage_on_either_port_ends_only_its_own_connection(
         assert client.put("k", "v") == 1
 
 
-@pytest.mark.slow
 def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_not(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -255,7 +245,6 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
     assert found[:2] in ((follower, hears), (accept["src"], told))
 
 
-@pytest.mark.slow
 def test_a_replica_with_another_secret_is_kept_out(tmp_path: Path) -> None:
     cluster = LocalCluster(tmp_path, 3, port=0)
     with cluster:  # all replicas are needed to start

@@ -44,7 +44,6 @@ def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
     assert 0.25 < min(pauses[-30:]) < 0.4 < 0.6 < max(pauses) < 0.76
 
 
-@pytest.mark.slow
 def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
     async def ask_while_all_are_paused(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=60) as client:
@@ -66,7 +65,6 @@ def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
 
 
 @pytest.mark.nightly("requests", "answers")
-@pytest.mark.slow
 @pytest.mark.parametrize("cut", ["both ways", "requests", "answers", "refused"])
 def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(
     cut: str, monkeypatch: pytest.MonkeyPatch
@@ -117,7 +115,6 @@ async def relayed_to_leader(world: World, client: AsyncClient) -> str:
     return leader
 
 
-@pytest.mark.slow
 def test_a_crowd_of_idle_connections_does_not_affect_others(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

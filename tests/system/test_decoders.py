@@ -645,7 +645,6 @@ def typed_value(data: bytes, _: Path) -> None:
     values.decode(data, dict[str, Any])
 
 
-@pytest.mark.slow
 # cryptography warns of a negative serial number. Only pytest's settings make that an exception.
 @pytest.mark.filterwarnings("ignore:Parsed a serial number which wasn't positive")
 @pytest.mark.parametrize("name", DECODERS)

@@ -9,7 +9,7 @@ from support.meta.source import ROOT
 from support.paths import CAMPAIGNS
 from support.servers.hosts import run_in_namespaces
 
-pytestmark = [pytest.mark.slow, pytest.mark.nightly]
+pytestmark = pytest.mark.nightly
 
 
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])

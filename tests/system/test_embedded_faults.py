@@ -10,7 +10,6 @@ from support.servers.ports import free_port
 pytestmark = pytest.mark.external
 
 
-@pytest.mark.slow
 def test_a_web_service_sells_no_ticket_twice_through_faults(tmp_path: Path) -> None:
     port = free_port(4)
     campaign = Campaign(tmp_path, [f"127.0.0.1:{port + index}" for index in range(4)], workers=2)

@@ -43,7 +43,6 @@ async def test_an_outage_may_pass(world: World) -> None:
         assert await failure(client) == (quorate.Unavailable, Code.UNAVAILABLE, True)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_full_store_needs_a_person(world: World) -> None:
     async with AsyncClient(start_service(world, NAMES), timeout=10) as client:

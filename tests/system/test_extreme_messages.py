@@ -6,7 +6,6 @@ from campaigns.extremes import STORM_MESSAGES, scenario
 from support.simulator import simulate
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1, 2, 3, 6, 32])
 def test_extreme_messages_cause_bounded_work_and_stop_nothing(seed: int) -> None:
     """`make nightly PART=extremes` runs the first 1,000 seeds.

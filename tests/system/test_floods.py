@@ -21,7 +21,6 @@ from quorate.store.config.addresses import address
 from quorate.store.config.connection_string import ConnectionString
 from support.prerequisites import require_linux
 
-pytestmark = pytest.mark.slow
 MIB = 1 << 20
 CLIENTS_MIB = 256
 """The default limit of the buffers for all clients."""

@@ -16,8 +16,6 @@ from support.recipes.bank import Bank
 from support.servers.process import ProcessFault, is_alive
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 WORKER = f"""
 import dataclasses, random, select, sys, time, quorate
 

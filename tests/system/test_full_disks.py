@@ -26,7 +26,6 @@ async def put(client: AsyncClient, count: int, size: int) -> int:
     return count
 
 
-@pytest.mark.slow
 def test_a_store_stops_growing_while_there_is_still_space_for_deletions() -> None:
     """The next snapshot needs space, too. Without it, small values would fill the log."""
 
@@ -58,7 +57,6 @@ def test_deleted_values_in_the_history_do_not_keep_a_disk_full() -> None:
     beside_replicas(use, seeds=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("which", ["all", "the leader"])
 def test_disks_that_other_programs_fill_stop_only_growth(which: str) -> None:
     """If only the leader's disk is full, another replica leads."""
@@ -82,7 +80,6 @@ def test_disks_that_other_programs_fill_stop_only_growth(which: str) -> None:
     beside_replicas(use, seeds=1)
 
 
-@pytest.mark.slow
 def test_space_can_be_freed_when_the_disks_of_the_followers_are_full() -> None:
     """They accept no more large values, but the leader, which has space, has proposed one."""
 
@@ -105,7 +102,6 @@ def test_space_can_be_freed_when_the_disks_of_the_followers_are_full() -> None:
     beside_replicas(use, seeds=1)
 
 
-@pytest.mark.slow
 def test_a_large_write_does_not_end_followers_whose_disks_have_just_filled_up() -> None:
     """They have accepted only small writes, and do not know yet that their disks are full."""
     longest = bytes(VALUE_BYTES_MAX)

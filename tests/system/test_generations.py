@@ -84,7 +84,6 @@ async def all_vote() -> bool:
     return all(report.role != ReplicaRole.JOINING for report in reports)
 
 
-@pytest.mark.slow
 def test_a_program_continues_with_the_data_of_the_backup_and_higher_tokens() -> None:
     async def scenario(world: World) -> None:
         cluster = Cluster(world)
@@ -111,7 +110,6 @@ def test_a_program_continues_with_the_data_of_the_backup_and_higher_tokens() -> 
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 def test_a_write_in_doubt_that_is_in_the_backup_is_not_resolved_as_not_applied() -> None:
     async def scenario(world: World) -> None:
         cluster = Cluster(world)
@@ -144,7 +142,6 @@ def test_a_write_in_doubt_that_is_in_the_backup_is_not_resolved_as_not_applied()
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 def test_old_replicas_neither_join_nor_win_back_a_program(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(generation_check, "CHECK_S", 1_000)
 
@@ -181,7 +178,6 @@ def test_an_old_majority_stops_permanently_when_it_sees_the_new_generation() -> 
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_emptied", [False, True])
 def test_the_restore_file_does_no_harm_when_it_is_copied_again(is_emptied: bool) -> None:
     async def scenario(world: World) -> None:

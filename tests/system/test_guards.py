@@ -48,7 +48,6 @@ def test_each_patch_names_something_that_exists() -> None:
 
 
 @pytest.mark.nightly(*EXPENSIVE)
-@pytest.mark.slow
 @pytest.mark.parametrize("name", STORE | JOBS)
 def test_a_seed_fails_without_the_guard_and_passes_with_it(name: str) -> None:
     """That is the known seed or, after a change of the service, one of the next."""
@@ -59,7 +58,6 @@ def test_a_seed_fails_without_the_guard_and_passes_with_it(name: str) -> None:
         assert seed == guard.seed, "update the known seed, on which `make test-all` relies"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", EXPENSIVE)
 def test_the_known_seed_passes_with_the_guard(name: str) -> None:
     run_with_guard(STORE[name], STORE[name].seed)

@@ -16,14 +16,12 @@ from support.system.failover import Failure, leader_report, recorded_links
 from support.system.simulated import NAMES
 
 
-@pytest.mark.slow
 @simulate(seeds=10)
 async def test_nothing_goes_wrong_under_random_conditions(world: World) -> None:
     """Ten seeds run each kind of store at least twice."""
     assert await scenario(world) > 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "conditions",
     [
@@ -77,7 +75,6 @@ async def test_a_suspected_link_carries_no_new_write(world: World) -> None:
         assert (await client.get("key")).version == 1
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_leader_with_uneven_disks_does_not_send_its_clients_away(world: World) -> None:
     """Flushes take up to 1 s. Reads alone are quick, but a read beside a write waits for flushes.

@@ -24,8 +24,6 @@ from quorate.store.api.limits import VALUE_BYTES_MAX
 from support.recipes.bank import Bank
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 MEMORY_BYTES = 10**9
 CPU_S = 30
 SCALED_BYTES = 8 << 20

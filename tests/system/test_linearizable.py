@@ -11,7 +11,6 @@ from typing import Any
 from unittest import mock
 
 import msgspec
-import pytest
 
 import quorate
 from quorate import AsyncClient, AsyncReplicated
@@ -30,8 +29,6 @@ from support.waiting import HANG_S
 
 CLIENTS = 4
 OPERATIONS_BETWEEN_FAULTS = 15  # of each user
-
-pytestmark = pytest.mark.slow
 
 
 @dataclass

@@ -4,8 +4,6 @@ import asyncio
 import time
 from pathlib import Path
 
-import pytest
-
 from quorate import Client, LocalCluster
 from quorate.admin.setup.local_cluster_configs import prepare
 from quorate.admin.status import cluster_status
@@ -28,7 +26,6 @@ runpy.run_module("quorate", run_name="__main__")
 """A replica whose fsyncs take 110 ms more once there is a file NODE.toml.slow."""
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_stopped_leader_hands_over_and_a_killed_one_is_missed_at_once(tmp_path: Path) -> None:
     """The logs show how each leader was replaced, so the speed of the machine does not matter.
     A client holds a lock throughout, and each of its writes takes exactly one revision."""
@@ -59,7 +56,6 @@ def test_a_stopped_leader_hands_over_and_a_killed_one_is_missed_at_once(tmp_path
         lock.check()
 
 
-@pytest.mark.slow
 def test_a_leader_with_a_slow_disk_is_replaced_and_named(tmp_path: Path) -> None:
     """110 ms are too short for an election, so normally the leader itself hands over."""
     files = prepare(tmp_path, 3, 0, None, signed=False)

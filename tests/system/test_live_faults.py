@@ -11,8 +11,6 @@ from campaigns import live_faults
 from quorate.testing import FaultyCluster
 from support.system.workload.setting import Violated
 
-pytestmark = pytest.mark.slow
-
 HAPPENED = (
     *("kill", "restart", "outage", "pause", "isolation", "one way partition"),
     *("member add", "member remove", "renewal", "backups", "leases", "locks", "transfers"),

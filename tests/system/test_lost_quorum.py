@@ -9,7 +9,6 @@ from quorate import LocalCluster, Unavailable
 from support.waiting import wait_until
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "size"), [("multi_paxos", 3), ("pbft", 4)])
 def test_the_error_names_the_replicas_that_are_down(
     protocol: Any, size: int, tmp_path: Path

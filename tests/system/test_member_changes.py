@@ -44,7 +44,6 @@ def test_a_member_with_an_invalid_address_is_rejected() -> None:
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 def test_a_replica_restored_from_before_its_cluster_grew_does_not_lead_alone() -> None:
     """A folder may be copied while it grows, and restored when the disk of n1 is lost."""
 
@@ -72,7 +71,6 @@ def test_a_replica_restored_from_before_its_cluster_grew_does_not_lead_alone() -
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 def test_a_replica_that_was_away_while_all_others_were_replaced_is_found() -> None:
     async def scenario(world: World) -> None:
         start_replicas(world)
@@ -90,7 +88,6 @@ def test_a_replica_that_was_away_while_all_others_were_replaced_is_found() -> No
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("older", "log_bytes"), [(False, 4 << 20), (False, 2000), (True, 4 << 20)])
 def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_know(
     older: bool, log_bytes: int
@@ -130,7 +127,6 @@ async def leader_and_followers(world: World) -> tuple[str, str, str]:
     return leader, one, other
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "isolate"])
 def test_a_change_that_needs_a_missing_member_is_rejected_at_once_and_permanently(
     fault: str,
@@ -159,7 +155,6 @@ def test_a_change_that_needs_a_missing_member_is_rejected_at_once_and_permanentl
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_the_missing_member_itself_can_be_removed(world: World) -> None:
     leader, _, missing = await leader_and_followers(world)
@@ -168,7 +163,6 @@ async def test_the_missing_member_itself_can_be_removed(world: World) -> None:
     assert missing not in (await status(f"{leader}:7001")).members
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_change_that_is_held_up_after_the_roll_call_has_an_unknown_outcome(
     world: World,

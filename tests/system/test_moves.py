@@ -26,8 +26,6 @@ from support.simulator.service import MEMORY_BYTES
 from support.system.embedded import EmbeddedHosts, error_with
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 # On simulated hosts.
 
 

@@ -22,7 +22,6 @@ from support.simulator import World, simulate, start_service
 from support.system.failover import Failure
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("job", "multiple", "store"),
     [
@@ -42,7 +41,6 @@ async def test_a_surge_passes(world: World, job: Job, multiple: int, store: Stor
         assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("failure", [Failure.KILLED, Failure.SILENT])
 @simulate(seeds=1)
 async def test_a_young_crowd_gets_back_in_after_a_failover(world: World, failure: Failure) -> None:
@@ -52,7 +50,6 @@ async def test_a_young_crowd_gets_back_in_after_a_failover(world: World, failure
     assert (outcome.locks_lost, outcome.longest_s < 5) == (0, True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("failure", [Failure.KILLED, Failure.SILENT])
 @simulate(seeds=1)
 async def test_a_crowd_that_has_connected_needs_no_handshakes(
@@ -63,7 +60,6 @@ async def test_a_crowd_that_has_connected_needs_no_handshakes(
     assert (outcome.locks_lost, outcome.longest_s < 1) == (0, True)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_surge_with_the_default_timeout_passes(world: World) -> None:
     """Calls with 5 s could queue at the store for longer than a renewal can wait. So the windows
@@ -73,7 +69,6 @@ async def test_a_surge_with_the_default_timeout_passes(world: World) -> None:
     assert outcome.errors["Overloaded"] > 10 * outcome.errors.get("OutcomeUnknown", 0)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["paxos", "postgres"])
 @pytest.mark.parametrize("job", [Job.PUTS, Job.GETS])
 @pytest.mark.parametrize(("size", "timeout_s"), [(10_000, 5), (10_000, 30), (100_000, 5)])
@@ -120,7 +115,6 @@ async def test_a_surge_on_a_narrow_link_costs_no_lock(
     assert (outcomes["ok"] > 300, outcomes["OutcomeUnknown"] < 60) == (True, True), outcomes
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["one replica", "postgres"])
 @pytest.mark.parametrize(("writers", "size", "timeout_s"), [(300, 10, 8), (50, 10_000, 30)])
 @simulate(seeds=1)
@@ -146,7 +140,6 @@ async def test_a_disk_that_stalls_fails_no_call(
             assert (await client.get("key")).version == 1 + 10 * writers
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_replica_whose_disk_stalls_fails_no_large_write(world: World) -> None:
     """Twenty writers of 100 kB use up the bytes in flight, and need half of their timeout while
@@ -165,7 +158,6 @@ async def test_a_replica_whose_disk_stalls_fails_no_large_write(world: World) ->
             assert (await client.get("key")).version == 1 + 12 * 20
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_slow_disk_of_postgresql_is_not_taken_for_a_narrow_link(world: World) -> None:
     """Sixty writers have 240 kB in flight, which fit into one entry, and each flush takes 2.2 s. A

@@ -24,7 +24,6 @@ def openssl_request(directory: Path, name: str, options: str) -> None:
     )
 
 
-@pytest.mark.slow
 def test_replicas_and_a_user_with_certificates_from_openssl(tmp_path: Path) -> None:
     signed = "-CA ca.crt -CAkey ca.key -addext basicConstraints=CA:false -addext extendedKeyUsage"
     openssl_request(tmp_path, "ca", "-addext keyUsage=critical,keyCertSign")

@@ -130,7 +130,6 @@ def test_only_signatures_keep_a_half_valid_request_from_deposing_the_primary(sig
     beside_cluster(work, signed=signed)
 
 
-@pytest.mark.slow
 def test_watches_that_begin_in_the_future_need_permissions_and_are_few() -> None:
     async def kept(cluster: SimulatedCluster, token: str, start: bytes) -> int:
         passport = ClientAuth(cluster.members)
@@ -154,7 +153,6 @@ def test_watches_that_begin_in_the_future_need_permissions_and_are_few() -> None
         in_cluster(work)
 
 
-@pytest.mark.slow
 def test_a_watch_ends_with_its_permission_or_its_token_although_nothing_is_written() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root, ttl=2)

@@ -123,7 +123,6 @@ def after_lost_replies(meanwhile, *, ahead_s=0):
     return run.result
 
 
-@pytest.mark.slow
 def test_a_write_that_has_run_before_its_token_ended_has_an_unknown_outcome() -> None:
     async def revoke(cluster, root, token):
         await root.users.revoke_token(token.id)
@@ -131,7 +130,6 @@ def test_a_write_that_has_run_before_its_token_ended_has_an_unknown_outcome() ->
     assert after_lost_replies(revoke) == (OutcomeUnknown, 1)
 
 
-@pytest.mark.slow
 def test_a_write_that_has_run_before_its_permission_ended_returns() -> None:
     """The withdrawal gets the write's result from the session."""
 
@@ -141,7 +139,6 @@ def test_a_write_that_has_run_before_its_permission_ended_returns() -> None:
     assert after_lost_replies(deny) == (None, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("ahead_s", [0, 3600], ids=["too old", "session expired"])
 def test_a_write_that_has_run_before_a_long_partition_does_not_run_again(ahead_s, monkeypatch):
     """The store evicts the idle session, and rejects the retransmission as too old. If the client's
@@ -164,7 +161,6 @@ def test_a_write_that_has_run_before_a_long_partition_does_not_run_again(ahead_s
     assert after_lost_replies(evict, ahead_s=ahead_s) == (OutcomeUnknown, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "rejection",
     [

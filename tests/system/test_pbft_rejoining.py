@@ -49,7 +49,6 @@ def problem(site: PbftSite, name: str) -> str:
     return site.servers[name][site.mounted[name]].replicator.quorum_problem()
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_faulty_primary_cannot_undo_a_write_with_an_empty_disk(site: PbftSite) -> None:
     """n1 leaves n4 out of a write. n3 then loses its disk, and n1 returns to its state from before
@@ -78,7 +77,6 @@ async def test_a_faulty_primary_cannot_undo_a_write_with_an_empty_disk(site: Pbf
             await purpose(client)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_copy_beside_originals_votes_again_and_the_cluster_calms_down(
     site: PbftSite,
@@ -95,7 +93,6 @@ async def test_a_copy_beside_originals_votes_again_and_the_cluster_calms_down(
         await client.put("key", "value")
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_false_report_is_named_and_ends_with_its_replica(site: PbftSite) -> None:
     """The members request one batch for each label, and do not hurry towards a false report."""
@@ -112,7 +109,6 @@ async def test_a_false_report_is_named_and_ends_with_its_replica(site: PbftSite)
     assert (await cluster_status(target_of(site))).warnings == []
 
 
-@pytest.mark.slow
 @on_site
 async def test_status_names_the_replica_whose_report_is_missing(site: PbftSite) -> None:
     site.store_id = await site.create_store(PRODUCTION)
@@ -123,7 +119,6 @@ async def test_status_names_the_replica_whose_report_is_missing(site: PbftSite) 
     assert any(re.search("n3 .* waiting for n4 ", warning) for warning in warnings)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_second_disk_during_a_rejoin_gets_the_remedy(site: PbftSite) -> None:
     """n4 loses its disk while n3 still abstains. Waiting cannot help, so neither may advise it.
@@ -142,7 +137,6 @@ async def test_a_second_disk_during_a_rejoin_gets_the_remedy(site: PbftSite) -> 
     assert problem(site, "n3") == problem(site, "n4") == ""
 
 
-@pytest.mark.slow
 @on_site
 async def test_one_view_change_follows_a_crash_long_after_a_replica_left_alone(
     site: PbftSite,
@@ -162,7 +156,6 @@ async def test_one_view_change_follows_a_crash_long_after_a_replica_left_alone(
     assert replica(site, "n2").view == 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_view_starts_with_a_replica_that_lags_by_several_windows(site: PbftSite) -> None:
     """n4 returns just as the primary crashes. Its view change counts once it has caught up."""
@@ -229,7 +222,6 @@ async def test_a_faulty_first_replica_cannot_make_an_empty_disk_vote(site: PbftS
     assert not site.label("n3").votes
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("stage", [Stage.FOUNDER, Stage.MEMBER])
 def test_a_label_from_an_old_queue_cannot_make_an_empty_disk_vote(stage: Stage) -> None:
     """n2's label from the time of the restore waits in its queue for n3, while n3 executes a write
@@ -262,7 +254,6 @@ def test_a_label_from_an_old_queue_cannot_make_an_empty_disk_vote(stage: Stage) 
     run()
 
 
-@pytest.mark.slow
 @on_site
 async def test_copies_from_different_moments_name_where_their_logs_end(site: PbftSite) -> None:
     """Each volume is copied five writes after the previous one. No two copies have the same
@@ -284,7 +275,6 @@ async def test_copies_from_different_moments_name_where_their_logs_end(site: Pbf
     assert "at batch" not in problem(site, "n1")
 
 
-@pytest.mark.slow
 def test_a_founder_that_has_missed_the_restore_names_the_replica_that_it_needs() -> None:
     """n4 meets only n1 and crashes. The others finish the restore and order a write. n4 cannot tell
     that from a lie of n1 to a replaced disk, so it needs all three reports, and n2 is down."""

@@ -52,7 +52,6 @@ def logged(site: PbftSite, name: str) -> list[Any]:
     return [sealed for batch in replica(site, name).batches.values() for sealed in batch]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("signed", [True, False])
 def test_production_ignores_the_requests_of_a_rehearsal(signed: bool) -> None:
     """n4 keeps a client's write, and the requests of the other copies for a new id."""
@@ -80,7 +79,6 @@ def test_production_ignores_the_requests_of_a_rehearsal(signed: bool) -> None:
     on_site(test)()
 
 
-@pytest.mark.slow
 @on_site
 async def test_production_ignores_the_new_view_of_a_rehearsal(site: PbftSite) -> None:
     """That view would start without the writes that production has acknowledged since."""
@@ -96,7 +94,6 @@ async def test_production_ignores_the_new_view_of_a_rehearsal(site: PbftSite) ->
     assert (kept.view, replica(site, "n3").view, replica(site, "n4").view) == (1, 0, 0)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_move_ends_although_its_primary_dies(site: PbftSite) -> None:
     """The batch that changes the id has not reached n4, and n1's commit has reached only n2. So n2
@@ -120,7 +117,6 @@ async def test_a_move_ends_although_its_primary_dies(site: PbftSite) -> None:
     await put(site, "moved")
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_faulty_member_cannot_shut_out_the_last_fork(site: PbftSite) -> None:
     """The primary n1 leaves n4 out of the change of the id, and later sends nothing but its label.
@@ -148,7 +144,6 @@ async def test_a_faulty_member_cannot_shut_out_the_last_fork(site: PbftSite) -> 
         assert await purpose(client) == "moved"
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_moved_cluster_restarts_from_a_log_with_former_signatures(site: PbftSite) -> None:
     """n4 has missed the last write before the move, whose signature no copy can verify."""

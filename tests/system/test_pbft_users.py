@@ -52,7 +52,6 @@ async def new_user(root: AsyncClient, ttl: float | None = None) -> Any:
     return await root.users.create_token("app", ttl=ttl)
 
 
-@pytest.mark.slow
 def test_a_user_has_its_permissions_and_no_others() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root)
@@ -109,7 +108,6 @@ def test_a_denied_client_takes_a_new_token_from_its_file(is_replaced: bool, tmp_
     in_cluster(work)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("how", ["revoked", "expired"])
 def test_a_token_that_has_ended_sees_no_further_change(how: str) -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
@@ -138,7 +136,6 @@ async def is_robbed(cluster: SimulatedCluster, root: AsyncClient) -> bool:
     return await root.get(operations.STOLEN) is not None
 
 
-@pytest.mark.slow
 def test_a_ticket_is_useless_with_another_key() -> None:
     assert not in_cluster(is_robbed, operations.steals_tickets)
     with mock.patch.object(access, "token_hash_in", side_effect=access.token_hash_in) as verify:
@@ -208,7 +205,6 @@ async def logs_in_through_a_relay(cluster: SimulatedCluster, root: AsyncClient) 
     return True
 
 
-@pytest.mark.slow
 def test_a_client_does_not_respond_to_a_challenge_that_is_passed_on() -> None:
     assert not in_cluster(logs_in_through_a_relay)
     with without("a client answers only the replica that it has dialled"):
@@ -229,7 +225,6 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
     return True
 
 
-@pytest.mark.slow
 def test_unauthenticated_connections_give_their_places_to_users() -> None:
     with mock.patch.object(replicator, "CLIENTS_MAX", 3):
         assert in_cluster(is_served_despite_strangers)
@@ -250,14 +245,12 @@ async def ordered_for_a_stranger(cluster: SimulatedCluster, root: AsyncClient) -
     return cluster.replicator("n1").machine.slot
 
 
-@pytest.mark.slow
 def test_unauthenticated_clients_get_few_requests_ordered() -> None:
     assert 0 < in_cluster(ordered_for_a_stranger) <= 42
     with without("strangers get few requests ordered"):
         assert in_cluster(ordered_for_a_stranger) > 42
 
 
-@pytest.mark.slow
 def test_replacing_the_token_of_root_loses_no_write() -> None:
     async def scenario(world: World) -> None:
         cluster = SimulatedCluster(world, root_token=new_token())

@@ -53,7 +53,6 @@ async def purpose(client: AsyncClient) -> str:
     return item.value.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_seeds_with_wrong_volumes(seed: int) -> None:
     if (error := run_seed(scenario, seed).error) is not None:
@@ -93,7 +92,6 @@ async def test_a_bootstrap_changes_nothing_if_one_volume_is_left(site: PbftSite)
     assert {site.label(name).stage for name in site.names[1:]} == {Stage.BLANK}
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_moved(
     site: PbftSite,
@@ -109,7 +107,6 @@ async def test_a_bootstrap_gives_the_remedy_if_half_of_the_directories_were_move
     assert not raised.value.retryable  # it has not waited for its timeout
 
 
-@pytest.mark.slow
 @on_site
 async def test_all_disks_of_an_idle_cluster_are_replaced_in_turn(site: PbftSite) -> None:
     with with_small_window():
@@ -165,7 +162,6 @@ async def test_copies_become_a_store_that_originals_do_not_join(site: PbftSite) 
         assert await purpose(client) == PRODUCTION
 
 
-@pytest.mark.slow
 def test_processes_without_volumes_serve_nothing_until_the_volumes_return(tmp_path: Path) -> None:
     def move_volumes(source: Path, target: Path) -> None:
         target.mkdir(exist_ok=True)

@@ -198,7 +198,6 @@ async def is_allowed(row: Row, client: AsyncClient, name: str) -> bool:
     return True
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("section", SECTIONS)
 @pytest.mark.parametrize("protocol", ["paxos", "pbft"])
 def test_each_permission_against_each_kind_of_resource(protocol: str, section: str) -> None:

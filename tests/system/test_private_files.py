@@ -52,7 +52,6 @@ def run(store: str, *arguments: object) -> None:
     subprocess.run(command, env=os.environ | {"QUORATE": store}, check=True, timeout=HANG_S)
 
 
-@pytest.mark.slow
 def test_a_folder_its_copies_and_a_journal_are_private(shared: Path) -> None:
     store, journal, out = shared / "store", shared / "journal", shared / "out"
     with (
@@ -70,7 +69,6 @@ def test_a_folder_its_copies_and_a_journal_are_private(shared: Path) -> None:
         assert {stat.S_IMODE(path.stat().st_mode) for path in (store, journal)} == {0o755}
 
 
-@pytest.mark.slow
 def test_the_files_of_a_cluster_are_private(shared: Path) -> None:
     store = shared / "store"
     with quorate.LocalCluster(store, nodes=1, port=0, secure=True, record=True) as cluster:

@@ -24,13 +24,11 @@ def test_a_generated_scenario_keeps_the_promises(seed: int) -> None:
     simulate(scenario, seeds=[seed])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", TABLE)
 def test_a_scenario_of_the_table_keeps_the_promises_on_simulated_hosts(name: str) -> None:
     simulate(functools.partial(play, TABLE[name]), seeds=1)
 
 
-@pytest.mark.slow
 def test_a_failure_shrinks_to_the_steps_that_it_needs() -> None:
     """Without its guard, a broken worker beside a healthy one is enough to stop some shards."""
     guard = GUARDS["a shard that keeps failing moves"]
@@ -41,7 +39,6 @@ def test_a_failure_shrinks_to_the_steps_that_it_needs() -> None:
     assert len(short.workers) + len(short.steps) == 2 < len(plot.workers) + len(plot.steps)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in TABLE if name != NEEDS_A_SERVER])
 def test_threads_keep_the_promises_in_a_folder_with_sqlite(name: str, tmp_path: Path) -> None:
     store, database = str(tmp_path / "store"), str(tmp_path / "shop.db")

@@ -49,7 +49,6 @@ async def limited_user(root: AsyncClient, name: str) -> str:
     return token.secret
 
 
-@pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize("seeds", [2, pytest.param(30, marks=pytest.mark.nightly)])
 def test_a_quota_holds_through_a_failover(protocol: str, seeds: int) -> None:
@@ -68,7 +67,6 @@ def test_a_quota_holds_through_a_failover(protocol: str, seeds: int) -> None:
     in_world(protocol, work, seeds)
 
 
-@pytest.mark.slow
 @each_protocol
 def test_clients_continue_when_their_sessions_have_no_room(
     protocol: str, monkeypatch: pytest.MonkeyPatch
@@ -93,7 +91,6 @@ def test_clients_continue_when_their_sessions_have_no_room(
     in_world(protocol, work)
 
 
-@pytest.mark.slow
 @each_protocol
 def test_watches_count_towards_the_quota(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(client_memory, "RESERVE_BYTES", 3_000)
@@ -127,7 +124,6 @@ def test_one_user_cannot_take_all_places_for_clients_of_pbft(
     in_world("pbft", work)
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("pbft")
 @each_protocol
 def test_an_operator_finds_and_frees_what_a_user_holds(

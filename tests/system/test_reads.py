@@ -205,7 +205,6 @@ async def test_a_short_or_slow_program_asks_only_the_leader(world: World) -> Non
             assert cluster.ballot_requests().total() == 0
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_idle_client_sends_nothing_to_followers(world: World) -> None:
     """The client keeps an object and a mirror open, whose background work must not count."""
@@ -323,7 +322,6 @@ async def test_a_response_in_several_parts_is_confirmed_once(world: World) -> No
         assert after == before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bait", seeded_reads.Bait)
 def test_no_read_is_stale_at_a_deposed_leader(bait: seeded_reads.Bait) -> None:
     """`campaigns.guards` shows that these scenarios notice if a rule for reads is missing."""

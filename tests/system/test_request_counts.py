@@ -1,15 +1,11 @@
 """A read counts once, although a client repeats it when its first response is not confirmed."""
 
-import pytest
-
 from quorate import AsyncClient
 from quorate.store.api.auth_tokens import new_token
 from quorate.store.transports.kinds import find_target
 from quorate.store.transports.native.admin import reports_in
 from support.simulator import World, simulate, start_service
 from support.system.simulated_pbft import SimulatedCluster
-
-pytestmark = pytest.mark.slow
 
 
 @simulate(seeds=1)

@@ -23,7 +23,6 @@ from support.system.members import change, until
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("blank", [None, "n2"])
 def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> None:
     """All replicas move to other machines. One may start before its volume has been mounted."""
@@ -61,7 +60,6 @@ def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> No
     simulate(scenario, seeds=3)
 
 
-@pytest.mark.slow
 def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state() -> None:
     """Otherwise, two older backups would lead, and the third replica would differ permanently."""
 
@@ -94,7 +92,6 @@ def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state(
         simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 def test_one_replica_restored_from_a_backup_does_not_change_the_store_when_it_leads() -> None:
     """The others know what has happened since: watches and locks go on."""
 
@@ -120,7 +117,6 @@ def test_one_replica_restored_from_a_backup_does_not_change_the_store_when_it_le
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 def test_tokens_still_increase_after_a_cluster_was_restored_from_backups() -> None:
     """Databases still know the former tokens, and would refuse all new holders for weeks."""
 
@@ -149,7 +145,6 @@ def test_tokens_still_increase_after_a_cluster_was_restored_from_backups() -> No
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pause_s", [0, 3])
 def test_a_cluster_that_moves_two_replicas_first_continues_when_the_last_has_moved(
     pause_s: float,
@@ -180,7 +175,6 @@ def test_a_cluster_that_moves_two_replicas_first_continues_when_the_last_has_mov
     simulate(scenario, seeds=3)
 
 
-@pytest.mark.slow
 def test_clients_notice_that_their_store_was_replaced() -> None:
     """The data was lost, as with containers without a volume, so revisions start again. Databases
     still know the former tokens, so later ones must be greater."""
@@ -233,7 +227,6 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
     beside_replicas(former, seeds=3)
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world: World) -> None:
     """A volume that is rolled back in place looks like the original, so its replica votes."""

@@ -16,8 +16,6 @@ from quorate.store.etcd.schema import Method
 from support.simulator import run_seed, simulate
 from support.system.workload.setting import Violated
 
-pytestmark = pytest.mark.slow
-
 both_kinds = partial(scenario, etcd=True, faults_s=4.0, parts=["registers"])
 
 

@@ -10,14 +10,12 @@ from support.simulator import FaultKind, run_seed, simulate
 SEEDS = 2  # `make nightly PART=seeds` runs 2,000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("at_once", [1, 2])
 def test_the_service_keeps_its_promises_whatever_fails(at_once: int) -> None:
     runs = simulate(partial(scenario, at_once=at_once, faults_s=4.0), seeds=SEEDS)
     assert sum(run.result for run in runs) > 30 * SEEDS
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [9, 19])
 def test_a_power_loss_after_an_interrupted_file_operation_loses_nothing(seed):
     """Replicas are killed at single file operations, or stop because one has failed."""
@@ -32,7 +30,6 @@ EARLIER_PARTS = ("registers", "locks")
 
 
 @pytest.mark.nightly(except_for=["0-2-kinds1", "1-1-kinds2", "0-2-kinds4", "14-1-kinds14"])
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("seed", "at_once", "kinds"),
     [

@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-import pytest
-
 from campaigns import live_jobs
 from campaigns.seeded_jobs import scenario
 from support.simulator import simulate
@@ -12,7 +10,6 @@ SEEDS = range(24)
 """The test stops once each outcome has occurred. `make nightly PART=client-seeds` runs 1,000."""
 
 
-@pytest.mark.slow
 def test_each_scheduled_time_gets_exactly_one_outcome() -> None:
     missing = {"done", "failed", "skipped", "call interrupted", "rollback", "job paused", "crash"}
     missing |= {"retry", "give up", "retry after", "responses lost"}
@@ -24,7 +21,6 @@ def test_each_scheduled_time_gets_exactly_one_outcome() -> None:
     assert not missing
 
 
-@pytest.mark.slow
 def test_each_scheduled_time_gets_exactly_one_outcome_in_real_processes(tmp_path: Path) -> None:
     faults = iter(["kill", "deploy"])
     assert live_jobs.run(str(tmp_path / "store"), tmp_path, faults, 0, lambda: None)["done"] >= 12

@@ -15,7 +15,6 @@ PARTS = 2
 """Each has some of the liars, so that pytest's workers can share them."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_service_keeps_its_promises_and_every_faulty_replica_has_lied(part: int) -> None:
     counts = Counter[str]()
@@ -30,7 +29,6 @@ def test_the_service_keeps_its_promises_and_every_faulty_replica_has_lied(part: 
     assert [name for name in expected if not counts[name]] == []
 
 
-@pytest.mark.slow
 def test_the_service_keeps_its_promises_when_the_table_of_replies_is_full() -> None:
     """The table holds one client, so the replicas execute the requests that a liar replays."""
     plan = {"liar": "replays requests", "parts": ("bank", "registers"), "faults": "none"}

@@ -5,7 +5,6 @@ import pytest
 from campaigns.seeded_locks import STORES, fenced_writes, readers_and_writers
 from support.simulator import simulate
 
-pytestmark = pytest.mark.slow
 EACH_STORE = pytest.mark.parametrize("seed", range(len(STORES)), ids=STORES)
 """`make nightly PART=lock-seeds` runs 500 seeds."""
 

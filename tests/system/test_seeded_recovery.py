@@ -8,8 +8,6 @@ from campaigns.recovery.seeded import SERVERS, recovers
 from campaigns.recovery.workload import LastingFault
 from support.simulator import simulate
 
-pytestmark = pytest.mark.slow
-
 # Our etcd API renews a lease through the log, and etcd does not, so only real members can tell.
 CASES = [
     (store, fault)

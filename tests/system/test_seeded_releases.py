@@ -3,8 +3,6 @@
 import asyncio
 import random
 
-import pytest
-
 from quorate import AsyncClient
 from support.simulator import World, simulate, start_service
 
@@ -39,7 +37,6 @@ async def test_each_later_request_of_another_client_sees_the_release(world: Worl
             await busy
 
 
-@pytest.mark.slow
 def test_a_release_that_a_power_failure_has_lost_is_resent_and_nothing_else_is_lost() -> None:
     async def scenario(world: World) -> int:
         holder, other = clients(world)

@@ -64,7 +64,6 @@ def start(world: World, **settings: object) -> None:
         host.run(serve_on, host, replace(config, **settings))
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_longer_times_mean_fewer_heartbeats_and_a_later_election(world: World) -> None:
     """The leader sends two heartbeats per second to each follower. It is then paused and not

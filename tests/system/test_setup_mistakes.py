@@ -138,7 +138,6 @@ CELLS = {"sample": sample()} | {way: [(name, way) for name in MISTAKES] for way 
 
 
 @pytest.mark.nightly(except_for=["sample"])
-@pytest.mark.slow
 @pytest.mark.parametrize("cells", CELLS)
 def test_each_mistake_is_named_on_stderr(
     cells: str, stores: tuple[str, str, str], tmp_path: Path

@@ -17,7 +17,6 @@ from support.simulator.loop import Loop
 from support.system.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("force_s", "patient_s"), [(0.7, 30), (1.5, 60)])
 def test_disks_slower_than_the_election_timeout_can_elect_a_leader(
     force_s: float, patient_s: float
@@ -60,7 +59,6 @@ def test_replicas_find_each_other_although_names_resolve_slowly() -> None:
     assert failed >= {"n2", "n3"}
 
 
-@pytest.mark.slow
 def test_a_slow_disk_that_is_always_busy_still_truncates_its_log() -> None:
     """The others decide without it, so the next value arrives before one is forced to disk."""
 
@@ -84,7 +82,6 @@ def test_a_slow_disk_that_is_always_busy_still_truncates_its_log() -> None:
         simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 def test_large_values_over_a_narrow_link_do_not_depose_the_leader() -> None:
     """The links carry 1 MB/s. Heartbeats must overtake values of half a megabyte and their
     copies."""
@@ -110,7 +107,6 @@ def test_large_values_over_a_narrow_link_do_not_depose_the_leader() -> None:
         assert run.result == []
 
 
-@pytest.mark.slow
 def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
     """Its source saves several snapshots while the replica fetches one."""
 
@@ -141,7 +137,6 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
         beside_replicas(work, seeds=1)
 
 
-@pytest.mark.slow
 def test_a_lock_is_held_while_its_client_reads_much_over_a_narrow_link() -> None:
     """Reading takes longer than the lease, so the renewal must not wait for the end."""
 

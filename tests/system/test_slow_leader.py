@@ -91,7 +91,6 @@ async def test_a_slow_leader_hands_over_once_and_says_why(
         assert f"ms at {await leader()}" in reason
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_leader_that_alone_keeps_stalling_is_replaced(world: World) -> None:
     """The stalls grow gradually to 0.65 s of every 0.85 s, so the followers have learned to wait,
@@ -125,7 +124,6 @@ async def test_the_successor_is_the_fastest_replica(world: World, cause: str, si
         assert [await leader()] == followers
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_slow_leader_that_an_operator_has_chosen_hands_over_again(world: World) -> None:
     """The second time, the leader waits twice as long: 20 rounds of pings, or about 9 s."""
@@ -139,7 +137,6 @@ async def test_a_slow_leader_that_an_operator_has_chosen_hands_over_again(world:
         assert await leader() != slow
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_slowness_that_follows_the_leader_causes_one_handover(world: World) -> None:
     """Whoever leads has slow links, as if clients saturated its network card. 80 s are longer than
@@ -154,7 +151,6 @@ async def test_slowness_that_follows_the_leader_causes_one_handover(world: World
         assert len(handovers) == 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("recovers", [False, True])
 @simulate(seeds=1)
 async def test_a_successor_with_a_fault_of_its_own_is_replaced_too(
@@ -177,7 +173,6 @@ async def test_a_successor_with_a_fault_of_its_own_is_replaced_too(
         assert await leader() != second
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_loaded_leader_with_a_slow_disk_is_replaced(world: World) -> None:
     """Each iteration of the leader's loop takes 2 ms, which does not explain fsyncs of 150 ms."""
@@ -188,7 +183,6 @@ async def test_a_loaded_leader_with_a_slow_disk_is_replaced(world: World) -> Non
         assert await leader() != first
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("condition", Condition, ids=lambda condition: condition.name)
 def test_a_leader_stays_if_no_other_would_be_faster(condition: Condition) -> None:
     """15 s are twice what a handover needs. `make nightly PART=lasting` runs ten minutes."""
@@ -208,7 +202,6 @@ async def test_one_long_hiccup_does_not_make_a_replica_slow(world: World) -> Non
         assert (await leader_report(ENDPOINTS)).round_trips_s[follower.name] < 0.005
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [slow_disk, partial(slow_links, delay_s=0.1)], ids=["disk", "links"]
 )
@@ -227,7 +220,6 @@ async def test_a_hiccup_does_not_move_the_leader_of_a_quiet_cluster(
         assert await leader() == first
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_slow_disk_moves_the_leader_of_a_quiet_cluster(world: World) -> None:
     """There is a write every 4 s. Three of them raise the estimate, and ten confirm it."""
@@ -252,7 +244,6 @@ async def write_with_stalls(world: World, client: AsyncClient, name: str, stalls
     return total_s / (4 * stalls)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_leader_whose_disk_stalls_now_and_then_hands_over(world: World) -> None:
     """The leader's median fsync is the best of all, but writes take over 60 ms on average."""
@@ -262,7 +253,6 @@ async def test_a_leader_whose_disk_stalls_now_and_then_hands_over(world: World) 
         assert await write_with_stalls(world, client, first, 2) < 0.02
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_replica_whose_disk_stalls_now_and_then_is_no_successor(world: World) -> None:
     """With that follower as the leader, writes would take over 60 ms, instead of the 43 ms now."""
@@ -289,7 +279,6 @@ def start_regions(world: World) -> list[str]:
     return endpoints
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_stopping_leader_prefers_its_own_region(world: World) -> None:
     """A round is 10 ms shorter at n3 than at n2, but a write would take 131 ms instead of 71 ms."""
@@ -303,7 +292,6 @@ async def test_a_stopping_leader_prefers_its_own_region(world: World) -> None:
         assert (await leader_report(endpoints)).node == "n2"
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_doctor_tells_a_degraded_link_from_distance(world: World) -> None:
     """Round trips of 1, 60 and 70 ms are normal here. Then one rises from 70 to 200 ms."""
@@ -316,7 +304,6 @@ async def test_doctor_tells_a_degraded_link_from_distance(world: World) -> None:
     assert "n1 and n5" in finding.problem
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_replica_that_is_catching_up_is_not_asked_to_lead(world: World) -> None:
     """The replica with the fastest disk has missed 15 MB, which it fetches at 500 kB/s. Asking
@@ -420,7 +407,6 @@ async def test_doctor_and_status_name_a_slow_follower(
     assert len(table.warnings) == 1
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_doctor_reports_neither_equal_distances_nor_old_fsyncs(world: World) -> None:
     """All round trips take 100 ms. A disk was slow when it was last used, over a minute ago."""
@@ -435,7 +421,6 @@ async def test_doctor_reports_neither_equal_distances_nor_old_fsyncs(world: Worl
 # Random faults that last.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "replicas"), [(0, 5), (1, 3), (2, 3), (22, 3), (75, 5), (1, 4)])
 def test_a_healthy_majority_serves_while_other_faults_last(seed: int, replicas: int) -> None:
     """A few seeds of `seeded_faults.py lasting`. Four replicas run PBFT, which needs no rate. In

@@ -94,7 +94,6 @@ async def use_everything(world: World, client: AsyncClient, *speeds: Speed) -> N
             lock.check()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "speeds",
     [(Speed(0.6),), (FAR,), (NARROW,), (FAST, FAR, NARROW, FAR, FAST)],
@@ -118,7 +117,6 @@ def test_everything_works_over_a_slow_link_with_one_connection(
     run(scenario)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("speed", [FAR, NARROW], ids=["far", "narrow"])
 @pytest.mark.parametrize("store", ["pbft", "etcd"])
 @simulate(seeds=1)
@@ -137,7 +135,6 @@ async def test_everything_works_over_a_slow_link_to_other_stores(
             await use_everything(world, client, speed, FAST, speed)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_secure", [False, True])
 def test_a_long_transfer_is_not_silence(certificates: tuple[Path, Any], is_secure: bool) -> None:
     """100 kB take 12.5 s in each direction, and one record of TLS takes 2 s."""
@@ -172,7 +169,6 @@ async def test_a_frozen_leader_is_left_although_its_kernel_accepts_the_upload(
         await client.put("key", bytes(100_000), timeout=1.8)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_frame_that_cannot_arrive_in_time_gets_an_error(world: World) -> None:
     """300 kB take 37.5 s, and a frame expires after 30 s."""
@@ -186,7 +182,6 @@ async def test_a_frame_that_cannot_arrive_in_time_gets_an_error(world: World) ->
         assert (await client.get("key")).version == 1
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_frame_that_a_stall_has_delayed_is_resent(world: World) -> None:
     """200 kB take 2 s, but the only replica stalls for 40 s in the middle of them."""
@@ -198,7 +193,6 @@ async def test_a_frame_that_a_stall_has_delayed_is_resent(world: World) -> None:
         assert await client.put("key", bytes(200_000)) == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("bytes_per_s", "ttl"), [(400_000, 10), (53_750, 80)])
 @simulate(seeds=1)
 async def test_the_largest_value_and_a_lock_need_only_the_documented_link(
@@ -214,7 +208,6 @@ async def test_the_largest_value_and_a_lock_need_only_the_documented_link(
         lock.check()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("value_bytes", "bytes_per_s"), [(10_000, 62_500), (3 << 19, 500_000)])
 @simulate(seeds=1)
 async def test_a_snapshot_needs_only_the_documented_link(
@@ -301,7 +294,6 @@ async def test_partitions_do_not_delay_the_next_suspicion(world: World, partitio
         assert suspected.call_count == 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("interval_s", [0.2, 7, 60])
 @simulate(seeds=1)
 async def test_failover_is_quick_again_a_minute_after_a_slow_period(
@@ -442,7 +434,6 @@ async def test_a_pbft_client_without_a_link_to_the_primary_needs_no_retries(worl
         assert await longest_write(world, client, 0.1) < 0.05
 
 
-@pytest.mark.slow
 def test_status_reaches_all_replicas_at_a_round_trip_of_2_s(certificates: tuple[Path, Any]) -> None:
     """Each of the six round trips is as long as the whole timeout of the command."""
 

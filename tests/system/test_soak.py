@@ -51,7 +51,6 @@ NativeConnection.connection_lost = leak
 """
 
 
-@pytest.mark.slow
 @pytest.mark.nightly
 def test_replicas_that_leak_with_each_client_are_caught(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

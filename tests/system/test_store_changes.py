@@ -40,7 +40,6 @@ async def production_after_a_trial(world: World) -> PaxosSite:
     return site
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("other", [Volume.OTHER_STORE, Volume.COPY])
 @simulate(seeds=2)
 async def test_keys_and_recipes_follow_to_another_store_and_back(
@@ -112,7 +111,6 @@ async def test_raised_tokens_failovers_and_one_wrong_volume_are_no_loss(
         assert await client.get("invoice") is not None
 
 
-@pytest.mark.slow
 def test_real_replicas_come_back_on_an_older_copy(tmp_path: Path) -> None:
     with (
         LocalCluster(tmp_path / "c", 1, port=0) as cluster,

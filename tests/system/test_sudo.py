@@ -120,7 +120,6 @@ def test_a_file_that_is_renamed_to_a_new_socket_is_not_given_away(
     assert Path("ping").stat().st_uid == os.geteuid()
 
 
-@pytest.mark.slow
 def test_the_owner_of_a_folder_cannot_keep_its_process_root(home: Path) -> None:
     """The process stays root only if others keep the owner from reaching the folder."""
     os.mkdir("store", 0o700)
@@ -138,7 +137,6 @@ def test_a_sticky_directory_is_for_all_users(home: Path) -> None:
     assert {it.stat().st_uid for it in home.rglob("*")} == {os.geteuid()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_reachable", [True, False])
 def test_a_folder_that_root_creates_works_and_belongs_to_the_owner(
     home: Path, tmp_path: Path, is_reachable: bool

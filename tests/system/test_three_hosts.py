@@ -3,13 +3,10 @@
 import re
 from pathlib import Path
 
-import pytest
-
 from support.meta.source import ROOT
 from support.paths import CAMPAIGNS
 from support.servers.hosts import run_in_namespaces
 
-pytestmark = pytest.mark.slow
 GUIDE = ROOT / "docs/guides/run-a-cluster.md"
 DATA = [b"greeting", b"good-morning", b"nightly-report"]
 """The key, the value and the lock in the guide."""

@@ -53,7 +53,6 @@ def client_with(cluster: LocalCluster, **changes: Any) -> Client:
     return Client(ConnectionString(tuple(cluster.endpoints), "", credentials), timeout=30)
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_connection_string_is_enough_for_programs_and_commands(
     cluster: LocalCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -66,7 +65,6 @@ def test_the_connection_string_is_enough_for_programs_and_commands(
         assert run(command.split()) == 0, command
 
 
-@pytest.mark.slow
 def test_tls_1_2_is_rejected(cluster: LocalCluster) -> None:
     context = ssl.create_default_context(cafile=cluster.directory / "ca.pem")
     context.maximum_version = ssl.TLSVersion.TLSv1_2
@@ -77,7 +75,6 @@ def test_tls_1_2_is_rejected(cluster: LocalCluster) -> None:
         context.wrap_socket(raw, server_hostname="127.0.0.1").close()
 
 
-@pytest.mark.slow
 def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
     """The follower forwards bytes, so the handshake, the token and the status are the leader's."""
     follower, report = relayed_status(cluster, credentials_of(cluster))
@@ -85,7 +82,6 @@ def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
     assert report.node == cluster.leader()
 
 
-@pytest.mark.slow
 def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(
     cluster: LocalCluster, tmp_path: Path
 ) -> None:
@@ -99,7 +95,6 @@ def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(
         client.get("nothing")
 
 
-@pytest.mark.slow
 def test_the_secret_alone_does_not_allow_acting_for_a_user(
     cluster: LocalCluster, tmp_path: Path
 ) -> None:
@@ -128,7 +123,6 @@ def test_the_secret_alone_does_not_allow_acting_for_a_user(
         assert isinstance(asyncio.run(response_with(cert)).error(), Unauthenticated)
 
 
-@pytest.mark.slow
 def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_path: Path) -> None:
     other = Authority.create("other")
     other.save(tmp_path)
@@ -145,7 +139,6 @@ def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_p
             client.put("never", "written")
 
 
-@pytest.mark.slow
 def test_a_user_cannot_pass_for_a_peer(cluster: LocalCluster, tmp_path: Path) -> None:
     file = tmp_path / "user.pem"
     file.write_bytes(Authority.load(cluster.directory).issue_client("n2"))
@@ -163,7 +156,6 @@ def test_a_user_cannot_pass_for_a_peer(cluster: LocalCluster, tmp_path: Path) ->
         ReplicaTls(Tls(str(file)), "127.0.0.1")
 
 
-@pytest.mark.slow
 def test_certificates_are_renewed_without_a_restart(
     cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -183,7 +175,6 @@ def test_certificates_are_renewed_without_a_restart(
     assert capsys.readouterr().out.count('"certificate_expiry"') == 3
 
 
-@pytest.mark.slow
 def test_a_new_member_gets_a_certificate(
     cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -196,7 +187,6 @@ def test_a_new_member_gets_a_certificate(
     assert run(["member", "remove", "n4"]) == 0
 
 
-@pytest.mark.slow
 def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
     cluster: LocalCluster,
     tmp_path: Path,
@@ -221,7 +211,6 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
         assert [item.value for item in client.range(prefix="before")] == [b"the replacement"]
 
 
-@pytest.mark.slow
 def test_a_replica_rejects_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:
     init_cluster(tmp_path, ["host1", "host2"])
     config = load_config(tmp_path / "n1.toml")
@@ -236,7 +225,6 @@ def test_a_replica_rejects_to_start_unprotected_or_with_a_bad_certificate(tmp_pa
         load_tls(config)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [("host1", "host9"), ("127.0.0.2", "127.0.0.3")])
 def test_a_replica_at_a_new_address_names_the_command_that_lets_it_start(old, new, tmp_path):
     """The operator has corrected the address in the TOML file, but the certificate has the old."""
@@ -249,7 +237,6 @@ def test_a_replica_at_a_new_address_names_the_command_that_lets_it_start(old, ne
     assert load_tls(load_config(file)) is not None
 
 
-@pytest.mark.slow
 def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -273,7 +260,6 @@ def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
     connection = init_cluster(tmp_path, ["n1"])
     config = load_config(tmp_path / "n1.toml")
@@ -295,7 +281,6 @@ def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
     assert run_seed(scenario, 0).result == pytest.approx(HANDSHAKE_S, abs=1)
 
 
-@pytest.mark.slow
 def test_a_replica_starts_although_its_certificate_is_renewed_while_it_loads(
     cluster: LocalCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

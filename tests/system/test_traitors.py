@@ -69,7 +69,6 @@ def judge(history: tuple[RecordedOperation, ...]) -> None:
     assert outcome.verdict == "holds", report(outcome)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_the_first_primary_is_a_traitor(tmp_path: Path, name: str) -> None:
     async def body() -> tuple[RecordedOperation, ...]:
@@ -79,7 +78,6 @@ def test_the_first_primary_is_a_traitor(tmp_path: Path, name: str) -> None:
     judge(run(body()))
 
 
-@pytest.mark.slow
 def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     tmp_path: Path,
 ) -> None:
@@ -94,7 +92,6 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     assert "equivocator" in (tmp_path / "n4.log").read_text()
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_cluster_goes_on_without_its_primary(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster:
         primary = cluster.leader()
@@ -102,7 +99,6 @@ def test_the_cluster_goes_on_without_its_primary(tmp_path: Path) -> None:
         assert cluster.leader() != primary
 
 
-@pytest.mark.slow
 def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path) -> None:
     """The replicas recover from the last checkpoint and from what they accepted after it."""
     count = CHECKPOINT_INTERVAL + 10
@@ -117,7 +113,6 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
             assert [int(item.value) for item in client.range(start="k")] == list(range(count))
 
 
-@pytest.mark.slow
 def test_a_write_that_was_abandoned_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
     with (
         LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster,
@@ -200,7 +195,6 @@ def test_a_traitor_is_rejected_without_consent(
         assert why in " ".join(capsys.readouterr().err.split())
 
 
-@pytest.mark.slow
 @pytest.mark.nightly
 def test_watches_and_reads_go_on_while_replicas_are_killed_in_turn(tmp_path: Path) -> None:
     with (

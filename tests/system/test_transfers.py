@@ -29,8 +29,6 @@ from support.system.transfers import (
     small_parts,
 )
 
-pytestmark = pytest.mark.slow
-
 IS_NIGHT = "QUORATE_SEEDS" in os.environ
 ROUND_TRIP_S = 0.03
 NARROW_BYTES_PER_S = 2e6 / 8

@@ -57,7 +57,6 @@ async def follow(client: AsyncClient, revisions: list[int]) -> None:
         revisions.append(change.revision)  # noqa: PERF401 (the caller reads it meanwhile)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_rejections_come_at_once_and_leave_the_client_usable(world: World) -> None:
     async with start_secured(world) as root:
@@ -86,7 +85,6 @@ async def test_a_fence_needs_only_the_permission_for_its_lock(world: World) -> N
             assert [await bank.call(Bank.deposit, "ada", amount) for amount in (5, 0)] == [5, 5]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> None:
     async with start_secured(world) as root:
@@ -111,7 +109,6 @@ async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> N
                     await shop.put(key, "forged", lease=lease)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world: World) -> None:
     async with start_secured(world) as root:
@@ -144,7 +141,6 @@ async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world:
                 await asyncio.wait_for(running, 10)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_expired_token_loses_its_idle_watch_and_its_lock(world: World) -> None:
     async with start_secured(world) as root:
@@ -160,7 +156,6 @@ async def test_an_expired_token_loses_its_idle_watch_and_its_lock(world: World) 
             assert not lock.held
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_relayed_connection_is_checked_and_ended(
     world: World, audit_events: AuditEvents
@@ -193,7 +188,6 @@ async def leader_of(root: AsyncClient) -> str:
     return root._core._bind().connections.link.hello.node  # type: ignore[union-attr]
 
 
-@pytest.mark.slow
 @simulate(seeds=4)
 async def test_under_faults_a_token_works_from_its_creation_to_its_revocation(world: World) -> None:
     async def write_until_refused(client: AsyncClient, key: str) -> None:
@@ -246,7 +240,6 @@ async def disturb(world: World) -> None:
         end()
 
 
-@pytest.mark.slow
 def test_the_guide_works_on_real_replicas(tmp_path: Path) -> None:
     guide = (ROOT / "docs/guides/users-and-permissions.md").read_text()
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"

@@ -74,7 +74,6 @@ def contents(directory: Path) -> list[bytes]:
     return sorted(file.read_bytes() for file in directory.iterdir())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_busy", [False, True])
 @pytest.mark.parametrize("is_leader", [False, True])
 def test_only_the_wrong_replica_stops_and_is_named(is_leader: bool, is_busy: bool) -> None:
@@ -205,7 +204,6 @@ def serve_until_exit(cluster: LocalCluster, name: str, patch: str = "") -> str:
     return " ".join(ended.stderr.split())
 
 
-@pytest.mark.slow
 def test_a_real_replica_is_outvoted_and_replaced(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -228,7 +226,6 @@ def test_a_real_replica_is_outvoted_and_replaced(
         wait_until(lambda: "differ" not in output_of("status"))
 
 
-@pytest.mark.slow
 def test_a_real_folder_is_not_served_after_a_wrong_replay(folder: Path) -> None:
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")

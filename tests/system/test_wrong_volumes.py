@@ -15,14 +15,12 @@ from support.simulator import World, run_seed
 from support.waiting import HANG_S, wait_until
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_the_store_survives_wrong_volumes(seed: int) -> None:
     if (error := run_seed(wrong_volumes.scenario, seed).error) is not None:
         raise error
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [1, 3])
 def test_copies_agree_although_a_snapshot_is_ahead_of_all_logs(count: int) -> None:
     """The logs are copied before the write of "late", and the snapshot of n1 after it. Each
@@ -62,7 +60,6 @@ def rename(cluster: LocalCluster, volume: str, new: str) -> None:
     (cluster.directory / f"{volume}.used").unlink(missing_ok=True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_copy", [False, True])
 def test_a_replica_of_another_store_is_named_and_changes_nothing(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], is_copy: bool

@@ -21,7 +21,6 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]
         yield cluster
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
     former = cluster.leader()
     with cluster.client(timeout=60) as client:
@@ -33,7 +32,6 @@ def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
         client.put("colour", "red")
 
 
-@pytest.mark.slow
 def test_the_leader_is_known_while_no_client_reaches_it(
     cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -44,7 +42,6 @@ def test_the_leader_is_known_while_no_client_reaches_it(
             assert cluster.leader() != former
 
 
-@pytest.mark.slow
 def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyCluster) -> None:
     cluster.crash("n1")
     with pytest.raises(UsageError, match="n1"), cluster.pause("n1"):
@@ -54,7 +51,6 @@ def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyClu
     cluster.start()
 
 
-@pytest.mark.slow
 def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> None:
     with pytest.warns(RuntimeWarning, match=r"`pause`.*`with`"):
         cluster.pause("n1")
@@ -62,7 +58,6 @@ def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> Non
         pass
 
 
-@pytest.mark.slow
 def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
     with (
         cluster.partition("clients", one_way=True),
@@ -74,7 +69,6 @@ def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
         client.put("colour", "green")
 
 
-@pytest.mark.slow
 def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
     cluster: FaultyCluster,
 ) -> None:
@@ -88,14 +82,12 @@ def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
             client.get("colour", timeout=0.5)
 
 
-@pytest.mark.slow
 def test_a_fault_of_an_unknown_replica_is_rejected(cluster: FaultyCluster) -> None:
     for fault in (cluster.partition, cluster.pause):
         with pytest.raises(UsageError, match="'n9'"), fault("n9"):
             pass
 
 
-@pytest.mark.slow
 def test_cuts_add_up(cluster: FaultyCluster) -> None:
     with (
         cluster.client(timeout=60) as client,
@@ -108,7 +100,6 @@ def test_cuts_add_up(cluster: FaultyCluster) -> None:
         assert cluster.leader() != "n1"
 
 
-@pytest.mark.slow
 def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster) -> None:
     """Its clients find it at the same addresses."""
     with cluster.client(timeout=60) as client:
@@ -123,7 +114,6 @@ def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster)
         assert item.value == b"other"
 
 
-@pytest.mark.slow
 def test_a_test_finds_no_key_of_an_earlier_test(cluster: FaultyCluster) -> None:
     with cluster.client(timeout=60) as client:
         client.put("colour", "green")
@@ -132,7 +122,6 @@ def test_a_test_finds_no_key_of_an_earlier_test(cluster: FaultyCluster) -> None:
             assert client.range() == []
 
 
-@pytest.mark.slow
 def test_keys_are_removed_while_a_test_has_frozen_the_clock(
     cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -142,7 +131,6 @@ def test_keys_are_removed_while_a_test_has_frozen_the_clock(
     cluster.start()
 
 
-@pytest.mark.slow
 def test_a_fork_does_not_disturb_the_links_of_a_cluster(tmp_path: Path) -> None:
     cluster = FaultyCluster(tmp_path, 1)
     assert cluster.endpoints

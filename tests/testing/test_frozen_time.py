@@ -5,7 +5,6 @@ import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
-import pytest
 from freezegun.api import FakeDatetime
 
 from quorate.recipes.codec import leaves
@@ -71,7 +70,6 @@ use_times("real")
 """
 
 
-@pytest.mark.slow
 def test_times_can_be_stored_under_freezegun_and_after_it(tmp_path: Path) -> None:
     """A new process first imports the codec, and first decodes each class, while time is frozen."""
     ran = subprocess.run(

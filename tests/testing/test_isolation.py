@@ -31,7 +31,6 @@ def production() -> Iterator[str]:
             listener.accept()
 
 
-@pytest.mark.slow
 def test_each_store_is_new_whatever_the_previous_test_did(production: str) -> None:
     client = quorate.Client(production, timeout=HANG_S)
     lock = client.lock("export")
@@ -67,7 +66,6 @@ def test_a_client_returns_to_its_own_store() -> None:
         assert outer in repr(client)
 
 
-@pytest.mark.slow
 def test_a_mirror_shows_only_the_current_store_and_each_write_at_once(production: str) -> None:
     client = quorate.Client(production, timeout=HANG_S)
     with temporary_store():
@@ -81,7 +79,6 @@ def test_a_mirror_shows_only_the_current_store_and_each_write_at_once(production
     mirror.close()
 
 
-@pytest.mark.slow
 def test_an_asyncio_mirror_follows_on_a_loop_that_outlives_the_test(production: str) -> None:
     client = quorate.AsyncClient(production, timeout=HANG_S)
     with asyncio.Runner() as runner, temporary_store():
@@ -93,7 +90,6 @@ def test_an_asyncio_mirror_follows_on_a_loop_that_outlives_the_test(production: 
             mirror.close()
 
 
-@pytest.mark.slow
 def test_jobs_stop_with_their_test_and_start_again_in_the_next(production: str) -> None:
     client = quorate.Client(production, timeout=HANG_S)
     started = queue.Queue[int]()
@@ -125,7 +121,6 @@ def test_a_database_that_outlives_a_test_accepts_the_next_tests_locks() -> None:
     assert tokens[0] < tokens[1]
 
 
-@pytest.mark.slow
 def test_a_simulation_inside_a_temporary_store_uses_its_own_cluster() -> None:
     async def scenario(world: World) -> int:
         left_open.append(quorate.AsyncClient(start_service(world)))
@@ -230,7 +225,6 @@ class Visits(unittest.TestCase):
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tests", "command"),
     [(PYTEST_TESTS, "pytest -o usefixtures=quorate_store"), (UNITTEST_TESTS, "unittest")],

@@ -59,7 +59,6 @@ async def next_token(endpoint: str) -> int:
         return lock.token
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leader_dies", [False, True])
 def test_a_backup_is_of_one_revision_while_writes_go_on(leader_dies: bool) -> None:
     async def scenario(world: World) -> None:
@@ -144,7 +143,6 @@ async def test_a_deposed_leader_makes_no_stale_backup(world: World) -> None:
         await admin_of(find_target(f"{leader}:7001")).backup(backup_path(world), 0.2)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_backup_ends_and_leaves_nothing_if_the_cluster_ends(world: World) -> None:
     """Otherwise, backups that cron starts would pile up."""
@@ -159,7 +157,6 @@ async def test_a_backup_ends_and_leaves_nothing_if_the_cluster_ends(world: World
     assert not any(backup_path(world).parent.iterdir())
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: World) -> None:
     start(world, "old")
@@ -179,7 +176,6 @@ async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: Wor
         assert await client.locks() == []
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_restored_key_ends_after_the_time_that_its_lease_had_left(world: World) -> None:
     start(world, "old")
@@ -198,7 +194,6 @@ async def test_a_restored_key_ends_after_the_time_that_its_lease_had_left(world:
         assert await client.get("session") is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("order", [("monday", "tuesday"), ("tuesday", "monday")])
 def test_tokens_rise_in_whichever_order_restored_stores_are_put_to_use(
     order: tuple[str, str],
@@ -221,7 +216,6 @@ def test_tokens_rise_in_whichever_order_restored_stores_are_put_to_use(
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_tokens_that_are_ahead_of_the_clock_rise_after_a_restore(world: World) -> None:
     start(world, "live")
@@ -235,7 +229,6 @@ async def test_tokens_that_are_ahead_of_the_clock_rise_after_a_restore(world: Wo
     assert await next_token("copy") > latest > 1 << 52
 
 
-@pytest.mark.slow
 def test_a_folder_is_backed_up_and_restored_as_a_cluster(
     folder: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -261,7 +254,6 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
             assert lock.lineage == lineage
 
 
-@pytest.mark.slow
 def test_the_command_in_the_error_of_a_fence_lets_new_holders_in(
     folder: Path, tmp_path: Path
 ) -> None:

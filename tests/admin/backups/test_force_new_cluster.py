@@ -55,7 +55,6 @@ def contents(directory: Path) -> dict[str, tuple[int, int, bytes]]:
     } | {".": (directory.stat().st_mtime_ns, directory.stat().st_ctime_ns, b"")}
 
 
-@pytest.mark.slow
 def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
     saved: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -236,7 +235,6 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
             salvage([directory], tmp_path / "scratch")
 
 
-@pytest.mark.slow
 def test_an_unusable_disk_is_rejected_with_the_reason(tmp_path: Path) -> None:
     def refused(why: str, *directories: Path) -> None:
         before = [contents(each) for each in directories]

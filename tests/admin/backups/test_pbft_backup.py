@@ -73,7 +73,6 @@ def backed_up_values(liar: str) -> set[bytes]:
     return finished.result
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("liar", "guard"),
     [
@@ -135,7 +134,6 @@ def test_a_backup_with_a_value_that_pbft_cannot_serve_is_rejected(tmp_path: Path
     assert not (tmp_path / "cluster").exists()
 
 
-@pytest.mark.slow
 def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: Path) -> None:
     store = StateMachine()
     store.store_id = new_origin()

@@ -82,7 +82,6 @@ def save(file: Path, cluster: str, lock_ttl_ms: int = 10_000) -> str:
     return str(file)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "replicas"), [("multi_paxos", 3), ("pbft", 4)])
 def test_a_running_program_continues_with_its_connection_string(
     protocol: str, replicas: int, tmp_path: Path, audit_events: AuditEvents
@@ -148,7 +147,6 @@ def test_a_restore_without_the_file_of_a_former_member_names_the_option(stopped,
     assert [*ClusterRestore(tmp_path / "cluster", ["n1"]).members.replicas] == ["n2", "n3"]
 
 
-@pytest.mark.slow
 def test_a_mistake_in_the_arguments_changes_nothing(stopped: mock.Mock, tmp_path: Path) -> None:
     paxos, pbft = str(tmp_path / "paxos"), str(tmp_path / "pbft")
     init_cluster(Path(paxos), ["a", "b", "c"], name="orders")
@@ -293,7 +291,6 @@ def test_no_other_read_permission_allows_a_backup(pattern: bytes) -> None:
         Permissions(Identity("viewer", read=(pattern,))).check(messages.ReadSnapshot())
 
 
-@pytest.mark.slow
 def test_keep_deletes_only_the_oldest_dated_backups_and_only_after_a_success(
     tmp_path: Path,
 ) -> None:

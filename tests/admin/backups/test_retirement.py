@@ -20,7 +20,6 @@ from support.store.fakes import first_write
 from support.system.simulated_pbft import SimulatedCluster, beside_cluster
 
 
-@pytest.mark.slow
 def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
     async def main(world: World) -> None:
         start_service(world)
@@ -34,7 +33,6 @@ def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
     simulate(main, seeds=2)
 
 
-@pytest.mark.slow
 def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -> None:
     async def main(world: World) -> None:
         start_service(world)
@@ -82,7 +80,6 @@ def test_a_retired_byzantine_cluster_rejects_each_kind_of_read() -> None:
     beside_cluster(work)
 
 
-@pytest.mark.slow
 def test_a_byzantine_backup_does_not_count_the_marker() -> None:
     """The store has one key of its own, both before and after its retirement."""
 
@@ -116,7 +113,6 @@ def test_a_plain_put_that_retires_the_store_is_reported() -> None:
     assert changes == [Retirement]
 
 
-@pytest.mark.slow
 def test_a_forgotten_worker_runs_nothing_and_reports_why() -> None:
     async def main(world: World) -> None:
         start_service(world)

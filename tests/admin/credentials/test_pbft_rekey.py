@@ -94,7 +94,6 @@ def test_a_silent_replica_does_not_lower_the_recovery_point(
     assert pbft_rekey.recovery_point(checkpoints, members) == estimate + 2 * credentials.WINDOW
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.parametrize("is_recovered", [True, False])
 def test_the_view_change_of_a_replaced_disk_does_not_count(is_recovered: bool) -> None:
@@ -169,7 +168,6 @@ def test_the_view_change_of_a_replaced_disk_does_not_count(is_recovered: bool) -
     assert not result_of(scenario)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("4-False", "4-True")
 @pytest.mark.parametrize(("count", "signed"), [(1, False), (4, False), (4, True)])
@@ -248,7 +246,6 @@ async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: 
     await asyncio.sleep(1)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("n3 n4 n1 n2-False", "n3 n4 n1 n2-True")
 @pytest.mark.parametrize("signed", [False, True])
@@ -273,7 +270,6 @@ def test_a_wiped_replica_joins_a_view_that_began_under_old_keys(nodes: str, sign
     result_of(scenario)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_window")
 def test_what_a_replica_has_claimed_under_its_old_key_does_not_silence_it() -> None:
     async def scenario(world: World) -> None:
@@ -321,7 +317,6 @@ async def who_accepts_the_thief(world: World) -> set[str]:
     return accepting
 
 
-@pytest.mark.slow
 def test_an_old_key_is_rejected_by_replicas_and_clients() -> None:
     assert result_of(who_accepts_the_thief) == set()
 
@@ -348,7 +343,6 @@ async def running_beside_a_forger(world: World) -> list[str]:
     return [node for node in NAMES[:3] if world.host(node).running]
 
 
-@pytest.mark.slow
 def test_only_the_operator_can_replace_keys() -> None:
     assert result_of(running_beside_a_forger) == ["n1", "n2", "n3"]
     with without("only the operator signs a roster"):
@@ -456,7 +450,6 @@ def supervised(directory: Path) -> Iterator[None]:
         supervisor.stop()
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("keys and state")
 @pytest.mark.parametrize("checked", ["keys", "keys and state"])
 def test_init_users_doctor_and_recover_on_real_processes(

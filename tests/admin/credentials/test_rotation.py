@@ -192,7 +192,6 @@ async def working(client: AsyncClient) -> AsyncIterator[None]:
         assert (await client.get("count")).version == count
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(n, marks=pytest.mark.nightly) for n in (1, 2, 3, 4))]
@@ -224,7 +223,6 @@ def test_programs_keep_working_with_their_old_connection_string(
     assert not (site.directory / PLAN_FILE).exists()
 
 
-@pytest.mark.slow
 def test_the_old_secret_is_rejected_on_new_and_open_connections(
     tmp_path: Path, audit_events: AuditEvents
 ) -> None:
@@ -260,7 +258,6 @@ def test_the_old_secret_is_rejected_on_new_and_open_connections(
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 def test_a_directory_from_before_a_restore_or_recovery_is_not_deployed(
     tmp_path: Path, protocol: Protocol
@@ -283,7 +280,6 @@ def test_a_directory_from_before_a_restore_or_recovery_is_not_deployed(
     site.run(program)
 
 
-@pytest.mark.slow
 def test_no_step_begins_before_all_replicas_have_taken_the_previous_one(tmp_path: Path) -> None:
     site = Site(tmp_path)
 
@@ -314,7 +310,6 @@ def test_no_step_begins_before_all_replicas_have_taken_the_previous_one(tmp_path
     site.run(program)
 
 
-@pytest.mark.slow
 def test_replicas_that_are_one_step_apart_accept_each_other(tmp_path: Path) -> None:
     site = Site(tmp_path)
 
@@ -337,7 +332,6 @@ def test_replicas_that_are_one_step_apart_accept_each_other(tmp_path: Path) -> N
     site.run(program)
 
 
-@pytest.mark.slow
 def test_client_certificates_of_the_old_ca_are_replaced_before_it_is_retired(
     tmp_path: Path,
 ) -> None:
@@ -374,7 +368,6 @@ def test_a_new_member_rejects_what_was_revoked_before(tmp_path: Path) -> None:
     assert read_config(tmp_path / "n2.toml").tls == Tls("n2.pem", revoked=revoked)
 
 
-@pytest.mark.slow
 def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
     tmp_path: Path, audit_events: AuditEvents
 ) -> None:

@@ -131,7 +131,6 @@ def test_any_bytes_can_be_browsed_and_long_values_are_cut(url: str, endpoints: s
     assert (entry["value"]["truncated"], entry["value"]["size"]) == (True, 100_000)
 
 
-@pytest.mark.slow
 def test_a_folder_is_shown_although_no_process_served_it(folder: Path) -> None:
     with DashboardServer(folder, timeout=60) as server:
         cluster = view(server.url, "cluster")
@@ -146,7 +145,6 @@ def test_a_port_that_is_taken_is_named(url: str, endpoints: str) -> None:
         DashboardServer(endpoints, port=port)
 
 
-@pytest.mark.slow
 @on_site
 async def test_the_state_of_an_object_is_bounded_and_sent_only_on_request(site: Site) -> None:
     async def state(**query: str) -> Any:
@@ -163,7 +161,6 @@ async def test_the_state_of_an_object_is_bounded_and_sent_only_on_request(site: 
     assert list(await state(open="bank")) == ["note"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "nodes"), [("multi_paxos", 1), ("pbft", 4)])
 def test_the_dashboard_does_not_count_its_own_reads(
     tmp_path: Path, protocol: Any, nodes: int

@@ -11,7 +11,7 @@ from quorate import Client
 from support.dashboard import dashboard
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 
 @pytest.fixture

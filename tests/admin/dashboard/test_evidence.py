@@ -12,7 +12,7 @@ from support.dashboard import dashboard
 from support.servers.process import Process
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 SHOP = """
 import sys, quorate

@@ -13,7 +13,7 @@ from support.recipes.bank import Bank
 from support.servers.postgres import Postgres, role_url
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 
 def check_rates(page: Page, client: Client) -> None:

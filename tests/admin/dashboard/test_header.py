@@ -12,7 +12,7 @@ from quorate.store.config.files import load_config
 from support.dashboard import dashboard, retire
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from support.dashboard import dashboard
 from support.recipes.bank import Bank
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 NAMES = [f"entry {number:04}" for number in range(10_000)]
 

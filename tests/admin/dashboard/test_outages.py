@@ -15,7 +15,7 @@ from quorate.sql.status import InDoubtStatus, status_key
 from support.dashboard import dashboard
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 RECORD_VERDICTS = """() => {
     const health = document.querySelector("#health");

@@ -19,7 +19,7 @@ from support.dashboard import dashboard, trigger
 from support.recipes.bank import Bank
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 HOSTILE = "<img src=x onerror=document.title='hacked'>"
 

@@ -19,7 +19,7 @@ from support.servers.ports import free_port
 from support.servers.postgres import PASSWORD, Postgres, role_url
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 
 @pytest.fixture

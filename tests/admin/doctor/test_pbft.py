@@ -71,7 +71,6 @@ def test_a_healthy_cluster_has_no_problem() -> None:
     assert view["leader"] == "n1"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("liar", "code", "data"),
     [
@@ -93,7 +92,6 @@ def test_the_faulty_replica_is_named_and_nobody_else(
     assert view["leader"] == "n1"
 
 
-@pytest.mark.slow
 def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
     findings, view = observed("reports nonsense")
     assert FindingCode.FALSE_PRIMARY in {finding.code for finding in findings}
@@ -135,7 +133,6 @@ def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
     assert run_seed(scenario, 0).error is None
 
 
-@pytest.mark.slow
 def test_a_view_change_is_reported() -> None:
     (missing, change), view = observed(fault=lambda world: world.host("n1").crash())
     assert (missing.code, missing.problem.split()[0]) == (FindingCode.MISSING_REPLICA, "n1")

@@ -42,7 +42,6 @@ async def exported(site: Site, balances: bytes | None = None) -> ObjectExport:
     return export if balances is None else replace(export, state={"balances": Raw(balances)})
 
 
-@pytest.mark.slow
 @on_site
 async def test_an_open_copy_sees_the_edited_state_and_keeps_serving(site: Site) -> None:
     bank = await site.open()
@@ -147,7 +146,6 @@ async def test_an_object_that_a_program_creates_during_the_import_is_kept(site: 
     assert await site.state() == {"balances": {"b": 2}}
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_state_larger_than_a_request_is_created_and_updated(site: Site) -> None:
     for letter in "ab":

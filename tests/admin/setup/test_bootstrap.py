@@ -211,7 +211,6 @@ async def test_the_wait_for_a_wrong_address_has_a_reason(world: World) -> None:
     assert await have_stores(site) == []
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_all_errors_name_the_one_of_three_directories_that_was_not_moved(
     world: World,

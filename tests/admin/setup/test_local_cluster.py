@@ -17,7 +17,6 @@ from support.servers.ports import free_port
 from support.waiting import HANG_S
 
 
-@pytest.mark.slow
 def test_a_cluster_keeps_its_directory_when_the_program_changes_its_own(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -72,7 +71,6 @@ def test_an_address_of_another_machine_is_not_reported_as_a_port_in_use(tmp_path
     cluster.stop()
 
 
-@pytest.mark.slow
 def test_a_port_in_use_is_named(tmp_path: Path) -> None:
     port = free_port()
     with (
@@ -82,7 +80,6 @@ def test_a_port_in_use_is_named(tmp_path: Path) -> None:
         LocalCluster(tmp_path / "data", 3, port).__enter__()
 
 
-@pytest.mark.slow
 def test_only_one_process_at_a_time_runs_a_cluster(tmp_path: Path) -> None:
     """Two that start at the same time would each find the ports free, and share the replicas."""
     port = free_port(1)
@@ -93,7 +90,6 @@ def test_only_one_process_at_a_time_runs_a_cluster(tmp_path: Path) -> None:
         pass
 
 
-@pytest.mark.slow
 def test_a_replica_that_another_process_runs_does_not_stop_the_others_from_starting(
     tmp_path: Path,
 ) -> None:
@@ -107,7 +103,6 @@ def test_a_replica_that_another_process_runs_does_not_stop_the_others_from_start
             cluster.processes["n3"] = apart
 
 
-@pytest.mark.slow
 def test_replicas_stop_when_asked_and_keep_everything(tmp_path: Path) -> None:
     port = free_port()
     with LocalCluster(tmp_path, 3, port) as cluster:
@@ -125,7 +120,6 @@ def test_replicas_stop_when_asked_and_keep_everything(tmp_path: Path) -> None:
     assert item.value == b"v"
 
 
-@pytest.mark.slow
 def test_a_data_directory_of_another_cluster_is_rejected(tmp_path: Path) -> None:
     with LocalCluster(tmp_path / "a", 3, free_port()):
         pass
@@ -137,7 +131,6 @@ def test_a_data_directory_of_another_cluster_is_rejected(tmp_path: Path) -> None
     other.stop()
 
 
-@pytest.mark.slow
 def test_variables_for_another_cluster_are_ignored(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -67,7 +67,6 @@ def test_a_cluster_that_gets_another_port_is_otherwise_the_same(tmp_path: Path) 
     assert [config.protocol for config in cluster.configs] == ["pbft"] * 5
 
 
-@pytest.mark.slow
 def test_the_directory_of_a_cluster_of_another_size_or_port_is_rejected(tmp_path: Path) -> None:
     port = free_port()
     LocalCluster(str(tmp_path), 5, port + 1)

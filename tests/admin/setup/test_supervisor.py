@@ -52,7 +52,6 @@ def test_the_reason_why_a_replica_ended_is_not_an_earlier_one(
     assert "earlier" not in said
 
 
-@pytest.mark.slow
 def test_a_replica_that_ended_is_restarted_unless_its_file_was_removed(tmp_path: Path) -> None:
     supervisor = supervisor_of(tmp_path, "", nodes=3)
     supervisor.spawn()
@@ -110,7 +109,6 @@ def test_a_paused_replica_stops_cleanly_with_the_others(tmp_path: Path) -> None:
     assert process.returncode == -signal.SIGTERM, "it had to be killed, after ten seconds"
 
 
-@pytest.mark.slow
 def test_a_paused_replica_ends_with_the_program_that_started_it(tmp_path: Path) -> None:
     (file,) = prepare(tmp_path, 1, 0, None, signed=False)
     replica = "import sys; held = open(sys.argv[3][:-7] + 'alive', 'w'); sys.stdin.read()"
@@ -137,7 +135,6 @@ os._exit(0)
         os.close(alive)
 
 
-@pytest.mark.slow
 def test_replicas_end_with_the_program_that_started_them_although_its_fork_runs_on(
     tmp_path: Path,
 ) -> None:

@@ -42,7 +42,6 @@ def test_the_sources_and_tests_of_a_part_exist(name: str) -> None:
     assert find_tests(PARTS[name].tests)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", PARTS)
 def test_each_accepted_survivor_is_still_a_mutant(name: str) -> None:
     """Otherwise a renamed function would only be noticed by the part's next nightly run."""

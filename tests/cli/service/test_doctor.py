@@ -15,7 +15,6 @@ def is_settled(report: Report) -> bool:
     return bool(report.leader) and report.role != "joining" and len(report.linked or ()) >= 2
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_missing_replicas_and_the_reason_for_having_no_leader_are_named(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

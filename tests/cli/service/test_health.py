@@ -28,7 +28,6 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     Path("app.py").write_text(MODULE)
 
 
-@pytest.mark.slow
 def test_the_probe_follows_a_worker_through_its_life(quorate: Quorate, spawn: Spawn) -> None:
     def workers(*options: str) -> list[dict[str, Any]]:
         found: list[dict[str, Any]] = json.loads(quorate("health", "--json", *options)[1])[

@@ -371,7 +371,7 @@ IN_SECOND_TIER = {"folder-broken", "folder-foreign holder", "postgres-grace afte
 def rows() -> Iterator[Any]:
     for store, situations in TABLE.items():
         for name, situation in situations.items():
-            marks = [pytest.mark.external if store == "postgres" else pytest.mark.slow]
+            marks = [pytest.mark.external] * (store == "postgres")
             marks += [pytest.mark.nightly] * (f"{store}-{name}" not in IN_SECOND_TIER)
             yield pytest.param(store, situation, id=f"{store}-{name}", marks=marks)
 
@@ -494,7 +494,7 @@ FAILED_RUN = {
 @pytest.mark.parametrize(
     "store",
     [
-        pytest.param("folder", marks=pytest.mark.slow),
+        "folder",
         pytest.param("postgres", marks=[pytest.mark.external, pytest.mark.nightly]),
     ],
 )

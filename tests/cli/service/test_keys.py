@@ -22,7 +22,6 @@ from support.waiting import HANG_S
 pytestmark = pytest.mark.usefixtures("endpoints")
 
 
-@pytest.mark.slow
 def test_a_value_can_be_read_from_stdin_and_written_to_stdout_unchanged(
     client: Client, monkeypatch: pytest.MonkeyPatch, capfdbinary: pytest.CaptureFixture[bytes]
 ) -> None:
@@ -37,14 +36,12 @@ def test_a_value_can_be_read_from_stdin_and_written_to_stdout_unchanged(
     assert capfdbinary.readouterr().out == value
 
 
-@pytest.mark.slow
 def test_keys_and_values_may_be_any_bytes(capfdbinary: pytest.CaptureFixture[bytes]) -> None:
     key, value = map(os.fsdecode, (b"key \xff", b"\xfe"))
     assert run(["put", key, value]) == run(["get", key]) == run(["del", key]) == 0
     assert capfdbinary.readouterr().out.splitlines()[1] == b"\xfe"
 
 
-@pytest.mark.slow
 def test_a_watch_ends_with_its_reader_even_without_changes(client: Client, spawn: Spawn) -> None:
     """Otherwise, `quorate watch config | head -1` would block a script."""
     client.put("config", "1")
@@ -55,7 +52,6 @@ def test_a_watch_ends_with_its_reader_even_without_changes(client: Client, spawn
     assert process.wait(timeout=HANG_S) == 141
 
 
-@pytest.mark.slow
 def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
     cluster: LocalCluster, client: Client, spawn: Spawn
 ) -> None:
@@ -76,7 +72,6 @@ def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
     assert process.communicate() == ("", "")
 
 
-@pytest.mark.slow
 def test_a_watch_marks_the_end_of_a_revision(client: Client, spawn: Spawn) -> None:
     before = client.put("other", "")
     client.txn(then=[Key("marked/a").put("1"), Key("marked/b").put("2")])
@@ -86,7 +81,6 @@ def test_a_watch_marks_the_end_of_a_revision(client: Client, spawn: Spawn) -> No
     assert [(line["revision"] - before, line["last"]) for line in lines] == [(1, False), (1, True)]
 
 
-@pytest.mark.slow
 def test_a_watch_says_that_changes_are_gone(client: Client, spawn: Spawn) -> None:
     client.compact(client.put("gone", ""))
     process = spawn("watch", "gone", "--since", "0")
@@ -127,7 +121,6 @@ def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
         assert [*seen.updates(present)] == []
 
 
-@pytest.mark.slow
 def test_prefixes_revisions_and_previous_values(
     client: Client, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -162,7 +155,6 @@ def test_the_blocking_client_has_transactions_and_leases(client: Client) -> None
     assert client.pop("blocking") is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["objects", "proposals", "decisions"])
 def test_named_data_is_deleted_only_with_confirmation(
     client: Client, kind: str, capsys: pytest.CaptureFixture[str]
@@ -198,7 +190,6 @@ def test_a_range_needs_more_than_one_key(client: Client) -> None:
     assert run(["range", "c", ""]) == run(["range", "c", "--prefix"]) == run(["range"]) == 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("prefix", "before"), [("z", 0), ("", 0), ("", 6000)])
 def test_del_accepts_the_limit_that_its_help_advises(
     tmp_path: Path, prefix: str, before: int

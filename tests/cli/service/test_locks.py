@@ -31,7 +31,6 @@ from support.waiting import HANG_S, wait_until
 pytestmark = pytest.mark.usefixtures("endpoints")
 
 
-@pytest.mark.slow
 def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
     capfd: pytest.CaptureFixture[str],
 ) -> None:
@@ -41,7 +40,6 @@ def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
     assert 0 < first < second
 
 
-@pytest.mark.slow
 def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
     client: Client, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -55,7 +53,6 @@ def test_a_shared_command_runs_beside_a_reader_and_gets_no_token(
         assert "shared" in capfd.readouterr().out
 
 
-@pytest.mark.slow
 def test_the_crontab_of_the_guide_is_silent_on_standby_and_keeps_the_exit_code(
     client: Client, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -98,7 +95,6 @@ def test_no_command_runs_if_the_variable_is_empty(
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_the_list_shows_the_holder_of_a_lock_and_the_waiters(
     client: Client, spawn: Spawn, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -123,7 +119,6 @@ def test_the_list_shows_the_holder_of_a_lock_and_the_waiters(
         assert len(client.locks()) == 1  # the waiter has left the queue
 
 
-@pytest.mark.slow
 def test_signals_reach_the_command(spawn: Spawn) -> None:
     script = "trap 'exit 7' TERM; echo ready; while :; do sleep 0.05; done"
     process = spawn("lock", "backup", "--", "sh", "-c", script)
@@ -132,7 +127,6 @@ def test_signals_reach_the_command(spawn: Spawn) -> None:
     assert process.wait() == 7
 
 
-@pytest.mark.slow
 def test_a_command_under_nohup_outlives_its_terminal(spawn: Spawn) -> None:
     former = signal.signal(signal.SIGHUP, signal.SIG_IGN)  # inherited by children
     try:
@@ -167,7 +161,6 @@ def in_terminal(*words: str) -> Iterator[tuple[subprocess.Popen[str], int]]:
             os.close(terminal)
 
 
-@pytest.mark.slow
 def test_a_command_that_reads_a_pipe_can_ask_the_terminal_for_a_password() -> None:
     script = "read word < /dev/tty; echo $word"
     with in_terminal("lock", "backup", "--", "sh", "-c", script) as (process, typing):
@@ -175,7 +168,6 @@ def test_a_command_that_reads_a_pipe_can_ask_the_terminal_for_a_password() -> No
         assert process.communicate(timeout=HANG_S)[0] == "secret\n"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("end", [signal.SIGKILL, signal.SIGSTOP], ids=["killed", "paused"])
 def test_children_of_a_command_in_a_terminal_are_stopped_with_it(
     client: Client, end: signal.Signals
@@ -204,7 +196,6 @@ def test_all_holders_of_a_semaphore_are_listed(client: Client) -> None:
         assert [entry.holds for entry in client.locks()] == [True, True]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("trap", ["", "trap '' TERM;"], ids=["ends when asked", "has to be killed"])
 def test_the_command_is_stopped_when_the_lock_is_lost_while_its_parent_is_paused(
     client: Client, spawn: Spawn, trap: str
@@ -223,7 +214,6 @@ def test_the_command_is_stopped_when_the_lock_is_lost_while_its_parent_is_paused
         assert process.wait() == LOST
 
 
-@pytest.mark.slow
 def test_the_command_is_stopped_when_its_parent_is_killed(spawn: Spawn) -> None:
     words = ("lock", "backup", "--grace", "0.2", "--", "sh", "-c")
     process = spawn(*words, "sleep 99 & echo $$; wait")
@@ -252,7 +242,6 @@ def catalog_queue(client: Client) -> list[Any]:
     return [entry for entry in client.locks() if entry.lock == "catalog"]
 
 
-@pytest.mark.slow
 def test_a_command_that_a_reader_starts_keeps_out_a_writer_that_it_has_overtaken(
     client: Client, spawn: Spawn, tmp_path: Path
 ) -> None:
@@ -274,7 +263,6 @@ def test_a_command_that_a_reader_starts_keeps_out_a_writer_that_it_has_overtaken
     assert writer.wait(HANG_S) == 0, "long before the reader's ttl"
 
 
-@pytest.mark.slow
 def test_the_command_of_a_writer_may_read_but_does_not_wait_for_itself(
     client: Client, capfd: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

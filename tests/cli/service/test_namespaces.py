@@ -10,7 +10,6 @@ from quorate.cli import run
 from support.waiting import HANG_S
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_commands_use_the_namespace_of_the_option_or_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

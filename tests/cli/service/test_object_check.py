@@ -18,8 +18,6 @@ from support.cli.runner import Quorate
 from support.recipes.bank import Counter
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(autouse=True)
 def client(monkeypatch: pytest.MonkeyPatch) -> Iterator[Client]:

@@ -26,7 +26,6 @@ def store() -> Iterator[str]:
         yield folder
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["bank", "../a/log %2F", "\x1b[2J\r\u202e[/bold]"])
 def test_an_object_is_listed_shown_and_deleted(quorate: Quorate, name: str) -> None:
     def output(*words: str) -> str:
@@ -73,7 +72,6 @@ def test_a_state_machine_is_shown_without_its_state(quorate: Quorate) -> None:
     assert (code, "only its program" in error) == (BAD_ARGUMENTS, True)
 
 
-@pytest.mark.slow
 def test_the_guide_restores_and_corrects_an_object_while_another_serves(
     quorate: Quorate, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -118,7 +116,6 @@ def test_an_export_is_private_and_keeps_its_namespace_apart(
     assert "new id" in " ".join(quorate("objects", "import", "b", "b.json")[1].split())
 
 
-@pytest.mark.slow
 def test_the_doctor_names_a_damaged_object_until_it_is_replaced(
     quorate: Quorate, tmp_path: Path
 ) -> None:

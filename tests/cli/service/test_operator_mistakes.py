@@ -12,8 +12,6 @@ from quorate.cli import BAD_ARGUMENTS, run
 from quorate.store.config.files import read_config
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 Command = Callable[..., str]
 
 

@@ -100,7 +100,6 @@ def test_all_messages_of_one_key_are_discarded(quorate: Quorate, ids: dict[str, 
     assert str(len(other)) in quorate("outbox", "discard", "news", "--key", "tenant")[1]
 
 
-@pytest.mark.slow
 def test_an_interrupted_discard_leaves_its_key_blocked(
     quorate: Quorate, ids: dict[str, str]
 ) -> None:

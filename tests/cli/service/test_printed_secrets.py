@@ -47,7 +47,6 @@ def test_a_file_that_cannot_be_made_private_receives_no_secret(tmp_path: Path) -
     assert not directory.exists()  # so the same command can be run again
 
 
-@pytest.mark.slow
 def test_each_command_that_prints_a_connection_string_protects_it(tmp_path: Path) -> None:
     """`member add` prints the token only if it was given one, and not the path of a file."""
     file, backup = tmp_path / "output", str(tmp_path / "backup")

@@ -14,8 +14,6 @@ from quorate.store.api.status_report import ReplicaRole, Report, SnapshotTransfe
 from quorate.store.state import cursor
 from quorate.store.transports.replica_status import ReplicaStatus
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def filled(

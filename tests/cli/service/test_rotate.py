@@ -22,8 +22,6 @@ from support.prerequisites import program
 from support.system.relays import relayed_status
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 
 class Operator:
     """Has the directory of `quorate init`. The replicas have only copies of their own files."""

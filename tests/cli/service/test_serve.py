@@ -63,7 +63,6 @@ def up(directory: Path, *options: str) -> Iterator[tuple[str, list[str]]]:
                 process.terminate()
 
 
-@pytest.mark.slow
 def test_a_new_cluster_serves_only_clients_with_the_printed_value(tmp_path: Path) -> None:
     """Another account of the machine can connect to the port, but cannot read the files."""
     with up(tmp_path, "--nodes", "1") as (value, addresses):
@@ -76,7 +75,6 @@ def test_a_new_cluster_serves_only_clients_with_the_printed_value(tmp_path: Path
         prepare(tmp_path / "quorate-data", 0, None, None, signed=False, token=True, insecure=True)
 
 
-@pytest.mark.slow
 def test_a_cluster_without_a_token_keeps_that_setting(tmp_path: Path) -> None:
     """The second start has no option, like that of a directory from release 0.1.0."""
     for options in ["--nodes", "1", "--insecure"], []:

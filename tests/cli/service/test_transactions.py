@@ -18,8 +18,6 @@ from support.servers.mysql import with_password
 from support.servers.server import Database, Server
 from support.waiting import wait_until
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(params=database_cases(["mariadb", "mysql"]))
 def site(

@@ -12,8 +12,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import IO
 
-import pytest
-
 from support.cli.runner import Quorate
 from support.servers.ports import free_port
 
@@ -42,7 +40,6 @@ def leader_at(url: str) -> str:
         return str(json.load(response)["data"]["leader"])
 
 
-@pytest.mark.slow
 def test_up_and_ui_serve_the_dashboard_and_keep_its_secret(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running("up", "--nodes", "1", "--port", str(free_port()), "--dir", data) as output:

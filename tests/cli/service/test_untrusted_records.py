@@ -95,7 +95,6 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         yield cluster.endpoints[0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -118,7 +117,6 @@ def test_commands_list_the_rest(quorate: Quorate, store: str, command: str) -> N
     assert json.loads(out)
 
 
-@pytest.mark.slow
 def test_the_dashboard_and_programs_list_the_rest(
     store: str, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -33,7 +33,6 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "path", sys.path.copy())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["Client", "AsyncClient"])
 def test_a_worker_runs_jobs_logs_with_times_and_stops_in_order(kind: str, spawn: Spawn) -> None:
     Path("app.py").write_text(MODULE.format(kind=kind, patience=HANG_S))

@@ -9,7 +9,6 @@ from quorate.workbench.studies.cost import cost_rows
 from support.cli.runner import Quorate
 
 
-@pytest.mark.slow
 def test_costs_are_shown_beside_their_formulas(quorate: Quorate) -> None:
     code, out, _ = quorate("bench", "cost", "paxos")
     assert code == 0

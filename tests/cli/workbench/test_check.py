@@ -23,7 +23,6 @@ def test_if_all_properties_hold_the_exit_code_is_0(quorate: Quorate) -> None:
     assert max(map(len, out.splitlines())) <= 80
 
 
-@pytest.mark.slow
 def test_the_report_says_what_the_bounds_leave_out(quorate: Quorate) -> None:
     code, out, _ = quorate("check", "lease")
     said = " ".join(out.split())
@@ -114,7 +113,6 @@ def only(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_mutants_of_every_protocol_are_in_one_table(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -125,7 +123,6 @@ def test_mutants_of_every_protocol_are_in_one_table(
     assert code in (1, 2)
 
 
-@pytest.mark.slow
 def test_a_mutant_is_caught_by_the_expected_property(
     quorate: Quorate, only: Callable[..., None]
 ) -> None:
@@ -138,7 +135,6 @@ def test_a_mutant_is_caught_by_the_expected_property(
     assert quorate("check", "--mutants", "--json")[0] == 1
 
 
-@pytest.mark.slow
 def test_a_mutant_that_breaks_nothing_survives(quorate: Quorate, only: Callable[..., None]) -> None:
     only("multi_paxos", "quorum_too_small", world=lambda: build_world("paxos", "small"))
     code, out, _ = quorate("check", "multi_paxos", "--mutants")
@@ -164,7 +160,6 @@ def test_a_mutant_is_unknown_if_its_property_was_not_judged(
     assert "not judged with reduction" in out
 
 
-@pytest.mark.slow
 def test_a_mutant_that_only_simulation_finds_is_searched_with_seeds(
     quorate: Quorate, only: Callable[..., None]
 ) -> None:

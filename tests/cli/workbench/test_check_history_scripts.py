@@ -54,7 +54,6 @@ def test_the_output_says_whether_times_or_lines_determine_the_order(
     assert f"operations by {counts[:-1]}" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_no_advice_is_searched_for_after_the_time_limit(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

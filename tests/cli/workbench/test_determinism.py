@@ -64,7 +64,6 @@ def ran(path: Path, peers: str, hash_seed: str, *words: str) -> tuple[int, str, 
     return done.returncode, done.stdout, done.stderr
 
 
-@pytest.mark.slow
 def test_a_set_whose_order_matters_is_named_and_changes_no_run(tmp_path: Path) -> None:
     words = ("simulate", "gossip.py", "--seed", "11")
     first, again = (ran(tmp_path / "gossip.py", "self.peers", seed, *words) for seed in "34")
@@ -94,14 +93,12 @@ def test_a_restarted_command_returns_its_exit_code_also_on_windows(
     assert ended.value.code == 1
 
 
-@pytest.mark.slow
 def test_a_protocol_that_sorts_its_sets_causes_no_warning(tmp_path: Path) -> None:
     words = ("check", "gossip.py")
     code, _, err = ran(tmp_path / "gossip.py", "sorted(self.peers)", "random", *words)
     assert (code, err) == (1, "")
 
 
-@pytest.mark.slow
 def test_a_protocol_that_uses_its_own_random_numbers_is_rejected(tmp_path: Path) -> None:
     peers = "random.sample(NAMES, 5)"
     code, _, err = ran(tmp_path / "gossip.py", peers, "random", "simulate", "gossip.py")
@@ -132,7 +129,6 @@ def test_comparing_processes_end_with_the_command(tmp_path: Path) -> None:
         raise KeyboardInterrupt
 
 
-@pytest.mark.slow
 def test_a_file_whose_name_is_not_valid_text_can_be_run(tmp_path: Path) -> None:
     name = os.fsdecode(b"gossip\xff.py")
     code, _, err = ran(tmp_path / name, "self.peers", "3", "simulate", name, "--seed", "11")

@@ -13,7 +13,6 @@ from support.meta.source import ROOT
 VOTE = str(ROOT / "examples" / "majority_vote.py")
 
 
-@pytest.mark.slow
 def test_the_command_shows_violations_valences_and_the_run(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -31,7 +30,6 @@ def test_the_command_shows_violations_valences_and_the_run(
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_the_command_shows_the_duel_of_paxos(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["flp", "paxos"]) == 0
     out = capsys.readouterr().out

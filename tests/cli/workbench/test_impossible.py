@@ -8,7 +8,6 @@ import pytest
 from quorate.cli import run
 
 
-@pytest.mark.slow
 def test_the_command_counts_or_refutes(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     assert run(["impossible"]) == 0
     out = capsys.readouterr().out

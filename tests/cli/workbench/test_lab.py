@@ -73,7 +73,6 @@ def test_a_typo_gets_advice(quorate: Quorate, words: tuple[str, ...], advice: st
     assert advice in " ".join(err.split())
 
 
-@pytest.mark.slow
 def test_a_failure_is_shrunk_saved_for_the_playground_and_reported(quorate: Quorate) -> None:
     edit(SENDS, "print('debug'); ctx.send(self.receiver, Data(m.item))")
     edit(DELIVERS, "ctx.output(Deliver(src, m.item))")
@@ -88,7 +87,6 @@ def test_a_failure_is_shrunk_saved_for_the_playground_and_reported(quorate: Quor
     assert "Data(s1-1)" in str(failure.text)
 
 
-@pytest.mark.slow
 def test_stages_after_a_failure_are_skipped_and_earn_nothing(quorate: Quorate) -> None:
     report = grade(quorate, "--junit", "grades.xml")
     assert [stage["mark"] for stage in report["stages"]] == ["failed", *["skipped"] * 7]
@@ -97,7 +95,6 @@ def test_stages_after_a_failure_are_skipped_and_earn_nothing(quorate: Quorate) -
     assert [suite.get(count) for count in ("tests", "failures", "skipped")] == ["8", "1", "7"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "shown"),
     [
@@ -125,7 +122,6 @@ def test_waiting_for_a_core_does_not_count_towards_the_timeout(
     assert [stopwatch.sample() for _ in range(4)] == [0, 0, 0.25, 0.25 + lab_worker.POLL_S]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("body", ["__import__('time').sleep(1)", "pass"], ids=["sleeps", "spins"])
 def test_an_endless_loop_fails_a_stage(quorate: Quorate, body: str) -> None:
     edit(SENDS, f"while True: {body}")
@@ -134,7 +130,6 @@ def test_an_endless_loop_fails_a_stage(quorate: Quorate, body: str) -> None:
     assert "2 s" in first["detail"]
 
 
-@pytest.mark.slow
 def test_a_solution_of_another_lab_fails_every_stage(quorate: Quorate) -> None:
     report = grade(quorate, "--lab", "paxos", "--keep-going")
     assert (report["lab"], report["max_score"]) == ("paxos", 10)

@@ -20,7 +20,6 @@ from quorate.workbench.sim.campaigns import Task
 from support.workbench.playground.requests import JSON, ask
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments", [["bug.json"], ["--claim", "three-generals-cannot-identify-a-traitor:2"]]
 )
@@ -47,14 +46,12 @@ def test_the_command_opens_a_recorded_run_until_ctrl_c(
     assert len(state["rows"]) > len(state["nodes"])  # more has happened than their starts
 
 
-@pytest.mark.slow
 def test_the_claim_that_two_phase_commit_blocks_opens_a_blocked_run() -> None:
     page = Playground(_run_of_claim("2pc-blocks")).respond(Request())
     assert [node["name"] for node in page["nodes"] if not node["up"]] == ["tm"]
     assert page["explanations"]
 
 
-@pytest.mark.slow
 def test_the_command_reports_mistakes_before_it_serves() -> None:
     with pytest.raises(UsageError, match=r"\bpaxos\b"):
         play_command("paxoss")
@@ -64,7 +61,6 @@ def test_the_command_reports_mistakes_before_it_serves() -> None:
         play_command("paxos", port=server.server_port)
 
 
-@pytest.mark.slow
 def test_a_trace_that_is_too_large_points_to_replay(tmp_path: Path) -> None:
     task = Task(protocol="multi_paxos", settings={"values": 150}, steps_max=20)
     task.traced(0)[1].write(tmp_path / "run.json")
@@ -89,7 +85,6 @@ sys.exit(run(["play", "idle.py", "--port=0", "--no-browser"]))
 """
 
 
-@pytest.mark.slow
 def test_a_module_that_hangs_while_it_loads_is_named_until_it_is_corrected(tmp_path: Path) -> None:
     """A library that takes longer than the limit to import is no endless loop, though."""
     folder = tmp_path / "work"

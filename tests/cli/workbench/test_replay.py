@@ -16,7 +16,6 @@ def test_a_trace_file_with_an_unknown_extension_is_rejected(quorate: Quorate) ->
     assert ".shiviz" in err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("end", FORMATS)
 def test_every_command_that_has_a_trace_writes_it_in_each_format(
     quorate: Quorate, tmp_path: Path, end: str
@@ -33,7 +32,6 @@ def test_every_command_that_has_a_trace_writes_it_in_each_format(
     assert made.read_text() != again.read_text()
 
 
-@pytest.mark.slow
 def test_a_violation_is_shown_step_by_step_and_its_trace_replays(
     quorate: Quorate, tmp_path: Path
 ) -> None:
@@ -50,7 +48,6 @@ def test_a_violation_is_shown_step_by_step_and_its_trace_replays(
     assert (data["difference"], data["violated"]) == (None, "agreement")
 
 
-@pytest.mark.slow
 def test_a_trace_that_was_tampered_with_does_not_replay(quorate: Quorate, tmp_path: Path) -> None:
     path = tmp_path / "trace.json"
     quorate("check", "paxos", "--mutant", "quorum_too_small", "--trace", path)

@@ -20,7 +20,6 @@ def call(capsys: pytest.CaptureFixture[str], command: str) -> tuple[int, str, st
     return code, captured.out, captured.err
 
 
-@pytest.mark.slow
 def test_a_scenario_is_described_and_drawn_in_eighty_columns(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -54,7 +53,6 @@ def test_money_is_lost_without_two_phase_commit_and_not_with_it(
     assert out.index("asks what was decided") < out.index("machine: Issued(300)")
 
 
-@pytest.mark.slow
 def test_a_scenario_that_does_not_show_its_point_is_undecided(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -123,7 +121,6 @@ def test_a_scenario_file_may_only_set_faults(
     assert call(capsys, f"paxos --scenario {path}")[0] == 0
 
 
-@pytest.mark.slow
 def test_a_failure_with_an_adversary_can_be_run_again(capsys: pytest.CaptureFixture[str]) -> None:
     code, out, _ = call(capsys, "paxos --seeds 20 --adversary p1=equivocator")
     assert code == 1

@@ -47,7 +47,6 @@ POINTS = {
 
 
 @pytest.mark.nightly("flp", "cap", "log")
-@pytest.mark.slow
 @pytest.mark.parametrize("system", POINTS)
 def test_a_command_makes_its_point(quorate: Quorate, system: str) -> None:
     command, point = POINTS[system]
@@ -57,7 +56,6 @@ def test_a_command_makes_its_point(quorate: Quorate, system: str) -> None:
     assert max(map(len, out.splitlines())) <= 80
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "claim", ["flp-delays-can-prevent-a-decision", "pbft-prepares-commits-and-replies"]
 )

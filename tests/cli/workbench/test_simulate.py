@@ -12,7 +12,6 @@ from quorate.workbench.sim import parallel
 from support.cli.runner import Quorate, offered_command
 
 
-@pytest.mark.slow
 def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
     quorate: Quorate,
 ) -> None:
@@ -27,7 +26,6 @@ def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
     assert results[0]["seeds"] == 12
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("jobs", [1, 2])
 def test_the_first_violation_ends_the_command(quorate: Quorate, jobs: int) -> None:
     """The protocol assumes reliable links, so it fails in every seed that loses all messages."""
@@ -49,7 +47,6 @@ def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quor
     assert "2 seeds" in out
 
 
-@pytest.mark.slow
 def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
     quorate: Quorate, tmp_path: Path
 ) -> None:
@@ -75,7 +72,6 @@ def test_it_is_reported_that_no_trace_is_written(
     assert str(path) in "".join(err.split())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [("--seed", 13, "--shrink"), ("--seeds", 20)])
 def test_the_trace_of_a_failing_seed_is_short(
     quorate: Quorate, tmp_path: Path, seeds: tuple[object, ...]
@@ -106,7 +102,6 @@ def test_a_run_that_cannot_be_shrunk_is_reported_completely(quorate: Quorate) ->
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
     code, out, err = quorate("simulate", "--all", "--seeds", len(names()) + 1, "--json")
     assert (code, err) == (2, "")  # so few seeds do not reach every goal
@@ -120,7 +115,6 @@ def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     code, out, _ = quorate("simulate", "reliable_link", "--mutants", "--seeds", 30)
     assert code in (0, 2)
@@ -136,7 +130,6 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     assert "Only the model checker finds: paxos" in out
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -183,7 +176,6 @@ def test_a_run_of_one_seed_can_be_printed_as_json(quorate: Quorate) -> None:
     assert data["command"] == "quorate simulate paxos --seed 7"
 
 
-@pytest.mark.slow
 def test_waves_find_a_deep_bug_and_are_part_of_the_command_that_repeats_it(
     quorate: Quorate,
 ) -> None:
@@ -209,7 +201,6 @@ def test_waves_are_rejected_where_they_would_not_run(
     ("protocol", "leaders", "voters"),
     [("paxos", "p1, p2", "a1, a2, a3"), ("multi_paxos", "n1, n2, n3", "n1, n2, n3")],
 )
-@pytest.mark.slow
 def test_waves_print_the_roles_that_they_have_guessed(
     quorate: Quorate, protocol: str, leaders: str, voters: str
 ) -> None:

@@ -65,7 +65,6 @@ def test_walks_without_a_violation_say_what_they_cover(quorate: Quorate, jug: st
     assert "does not prove" in " ".join(quorate("simulate", jug)[1].split())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_each_mutant_must_break_its_own_property(quorate: Quorate, jug: str, command: str) -> None:
     code, out, _ = quorate(command, jug, "--mutants", "--json")
@@ -133,7 +132,6 @@ def test_a_mutant_must_name_a_property(quorate: Quorate, jug: str) -> None:
     assert "'is dry'" in " ".join(quorate("check", jug)[2].split())
 
 
-@pytest.mark.slow
 def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> None:
     from playwright.sync_api import sync_playwright  # the other tests must run without it
 

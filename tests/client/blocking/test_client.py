@@ -256,7 +256,6 @@ def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], Non
     asyncio.run(serve())
 
 
-@pytest.mark.slow
 def test_a_repr_shows_the_state_of_an_object(endpoints: str) -> None:
     with Client(endpoints, timeout=30) as client:
         assert repr(client) == f"<Client {[endpoints]} timeout=30>"

@@ -48,7 +48,6 @@ def interrupt() -> None:
     signal.raise_signal(signal.SIGINT)
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.parametrize("fails", [False, True], ids=["returns", "raises"])
 def test_a_lock_is_released_wherever_it_is_interrupted(client: quorate.Client, fails: bool) -> None:
     def use() -> None:

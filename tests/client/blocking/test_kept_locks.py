@@ -35,7 +35,6 @@ async def transfer(client, kept, name):
         await second.release()
 
 
-@pytest.mark.slow
 @on_site
 async def test_one_of_two_transactions_in_a_deadlock_fails_after_20_to_30_seconds(site):
     """With equal limits, both would fail in each of the three rounds."""
@@ -50,7 +49,6 @@ async def test_one_of_two_transactions_in_a_deadlock_fails_after_20_to_30_second
         assert not await client.locks()
 
 
-@pytest.mark.slow
 @on_site
 async def test_the_limit_counts_only_while_somebody_waits_for_the_kept_lock(site):
     """The transaction waits for a slow holder. Other holders of the kept lock are no waiters, and a
@@ -77,7 +75,6 @@ async def test_the_limit_counts_only_while_somebody_waits_for_the_kept_lock(site
         await (await waiter).release()
 
 
-@pytest.mark.slow
 def test_only_the_default_wait_of_a_transaction_that_keeps_a_lock_is_limited(folder, monkeypatch):
     """A mock stands for Django's transaction. An explicit wait applies as it was given."""
     scope = mock.Mock(**{"take_back.return_value": False, "defer.return_value": False})

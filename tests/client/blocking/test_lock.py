@@ -72,7 +72,6 @@ def test_locks_can_be_acquired_and_released_and_know_each_threads_place(
         assert client.locks() == []
 
 
-@pytest.mark.slow
 def test_a_block_may_end_in_another_thread_than_it_began_in(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -87,7 +86,6 @@ def test_a_block_may_end_in_another_thread_than_it_began_in(
         assert client.locks() == []
 
 
-@pytest.mark.slow
 def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
     client: Client,
 ) -> None:
@@ -201,7 +199,6 @@ with quorate.Client(sys.argv[1], timeout=30) as client:
 """
 
 
-@pytest.mark.slow
 def test_under_gevent_each_greenlet_is_an_owner(folder: Path) -> None:
     command = [sys.executable, "-c", GREENLETS, str(folder)]
     ended = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
@@ -363,7 +360,6 @@ def test_an_interrupted_release_is_deferred_only_once(client: Client, scope: moc
     release()
 
 
-@pytest.mark.slow
 def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -380,7 +376,6 @@ def test_the_exit_of_a_program_releases_only_locks_that_nobody_can_still_use(
         pool.submit(of_thread.release).result()
 
 
-@pytest.mark.slow
 def test_a_lock_needs_no_django(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(sys.modules, "django.db.backends.base.base", raising=False)
     monkeypatch.setitem(sys.modules, "django.conf", None)

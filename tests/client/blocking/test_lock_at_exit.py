@@ -32,15 +32,13 @@ JOURNAL = "journal = open('journal', 'a'); journal.write('entry')\n"
             JOURNAL + "gzip.open('a.gz', 'w').close(); old = gzip.open('a.gz')",
             "entry",
             id="beside an archive that is read",
-            marks=pytest.mark.slow,
         ),
-        pytest.param("it = gzip.open('journal', 'at')", None, id="gzip", marks=pytest.mark.slow),
-        pytest.param("it = zipfile.ZipFile('a', 'w')", None, id="zip", marks=pytest.mark.slow),
+        pytest.param("it = gzip.open('journal', 'at')", None, id="gzip"),
+        pytest.param("it = zipfile.ZipFile('a', 'w')", None, id="zip"),
         pytest.param(
             JOURNAL + "os.dup2(os.open('journal', os.O_RDONLY), journal.fileno())",
             None,
             id="a flush that fails",
-            marks=pytest.mark.slow,
         ),
     ],
 )

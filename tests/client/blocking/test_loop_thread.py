@@ -56,7 +56,6 @@ with client, asyncio.Runner() as runner:
 """
 
 
-@pytest.mark.slow
 def test_a_forked_child_has_its_own_event_loop() -> None:
     """Otherwise, parent and child would read the same connection and use the same numbers for their
     writes. One would receive the results of the other."""
@@ -115,7 +114,6 @@ os._exit(0)
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("program", [UNTOLD, UNTOLD_LOOP])
 def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
     """uWSGI forks in this way."""
@@ -154,7 +152,6 @@ except quorate.Unavailable as error:
 """
 
 
-@pytest.mark.slow
 def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
     ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
     assert ran.stdout.count(TIMED_OUT) == 1

@@ -13,8 +13,6 @@ from support.servers.etcd import Etcd
 from support.servers.postgres import role_url
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 START = f"""
 import asyncio, atexit, dataclasses, os, signal, sys, threading, quorate
 HANG_S = {HANG_S}

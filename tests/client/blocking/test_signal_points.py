@@ -80,7 +80,6 @@ def test_the_model_tells_the_same_two_cases_apart():
         assert leaks == expected
 
 
-@pytest.mark.slow
 def test_real_signals_leave_no_lock_held_and_no_thread_waiting():
     """This is a short form of `make nightly PART=signals`, which sends 10,000 signals."""
     command = [sys.executable, "-m", "campaigns.signals", "300"]

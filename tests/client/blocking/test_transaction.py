@@ -13,7 +13,6 @@ from quorate.client.blocking.client import loop_of
 from support.waiting import HANG_S
 
 
-@pytest.mark.slow
 def test_an_atomic_function_runs_in_its_callers_thread_until_it_commits(endpoints: str) -> None:
     threads = []
     with Client(endpoints, timeout=30) as client, Client(endpoints, timeout=30) as rival:

@@ -10,7 +10,6 @@ from quorate.client.blocking.loop_thread import LoopFuture
 from support.waiting import wait_until
 
 
-@pytest.mark.slow
 def test_an_interrupted_wait_loses_no_change(endpoints: str) -> None:
     with Client(endpoints, timeout=30) as client, client.watch("colour") as changes:
         snapshot = next(changes)

@@ -86,7 +86,6 @@ def test_the_setting_overrides_the_environment_of_commands(
     assert (os.environ["QUORATE"], os.environ.get("QUORATE_NAMESPACE")) == expected
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_a_command_uses_the_store_and_the_namespace_of_the_project(tmp_path: Path) -> None:
     write_project(tmp_path, 'QUORATE["NAMESPACE"] = "staging"', urls="raise RuntimeError")
     manage(tmp_path, "quorate", "put", "colour", "green", "--timeout", "60")
@@ -104,7 +103,6 @@ for target in ("0001", "zero", "0001"):
 """
 
 
-@pytest.mark.slow
 def test_the_migration_creates_and_drops_the_table_of_the_fence(tmp_path: Path) -> None:
     assert run_with_django(MIGRATIONS, tmp_path) == ["True", "False", "True"]
 
@@ -166,7 +164,6 @@ print([wrapper.connection for wrapper in wrappers])
 """
 
 
-@pytest.mark.slow
 def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> None:
     assert run_with_django(JOBS, tmp_path) == ["[None, None]"]
     assert {path.name for path in tmp_path.iterdir()} == {"db", "store"}
@@ -215,7 +212,6 @@ print(len(set(used.values())))
 """
 
 
-@pytest.mark.slow
 def test_each_coroutine_has_its_own_connection_which_is_closed_afterwards(tmp_path: Path) -> None:
     """The program ends once all four are closed, although the client is not that of the app."""
     assert run_with_django(COROUTINES, tmp_path) == ["4"]
@@ -242,7 +238,6 @@ started.wait()
 """
 
 
-@pytest.mark.slow
 def test_a_coroutine_that_stops_at_exit_does_not_fail_for_lack_of_a_thread(tmp_path: Path) -> None:
     """Python ends the threads of executors before the jobs are stopped."""
     assert run_with_django(AT_EXIT, tmp_path) == ["stopped"]
@@ -276,7 +271,6 @@ print(connection.cursor().execute("SELECT id FROM quorate_outbox").fetchall())
 """
 
 
-@pytest.mark.slow
 def test_an_outbox_works_with_the_tables_of_the_migration(tmp_path: Path) -> None:
     assert run_with_django(OUTBOX, tmp_path) == ["paid True", "[]"]
 
@@ -294,7 +288,6 @@ for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"RECOVERY_DELAY"
 """
 
 
-@pytest.mark.slow
 def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     default, alias, value, key = run_with_django(COORDINATOR, tmp_path)
     assert default == "[]"
@@ -304,7 +297,6 @@ def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     assert "DATABASES, PARTICIPANTS, DECISION_LOG, IDLE_TIMEOUT, " in key
 
 
-@pytest.mark.slow
 def test_a_script_with_the_argument_test_keeps_its_real_store(tmp_path: Path) -> None:
     program = "import sys; sys.argv[1:] = ['test']" + SETUP
     program += "from quorate.contrib.django import client; client.put('stage', 'test')"
@@ -326,7 +318,6 @@ print(client.get("colour").value.decode())
 """
 
 
-@pytest.mark.slow
 def test_the_client_follows_override_settings(tmp_path: Path) -> None:
     assert run_with_django(OVERRIDE, tmp_path) == ["None True", "None", "green"]
 
@@ -344,7 +335,6 @@ print(client, os.environ["QUORATE"])
 """
 
 
-@pytest.mark.slow
 def test_the_default_store_is_in_base_dir_whatever_the_working_directory(tmp_path: Path) -> None:
     environment = {name: value for name, value in os.environ.items() if name != "QUORATE"}
     command = [sys.executable, "-c", IN_BASE_DIR, tmp_path / "shop"]
@@ -352,7 +342,6 @@ def test_the_default_store_is_in_base_dir_whatever_the_working_directory(tmp_pat
     assert printed.count(str(tmp_path / "shop" / ".quorate")) == 2
 
 
-@pytest.mark.slow
 def test_quorate_worker_names_the_command_for_django(tmp_path: Path) -> None:
     (tmp_path / "jobs.py").write_text("from django.contrib.auth.models import User")
     command = [sys.executable, "-m", "quorate", "worker", "jobs:client"]
@@ -382,7 +371,6 @@ for url in "quorate+embedded://qrt_{}@host/shop", "postgresql://app:{}@host/shop
 """
 
 
-@pytest.mark.slow
 def test_error_reports_show_no_secret_in_settings_requests_or_variables(tmp_path: Path) -> None:
     setup = "settings.SECRET_KEY = 'x'; settings.ROOT_URLCONF = '__main__'; urlpatterns = []"
     assert run_with_django(setup + REPORTS, tmp_path) == ["False True"] * 4
@@ -456,7 +444,6 @@ except quorate.UsageError as error:
 """
 
 
-@pytest.mark.slow
 def test_a_plain_client_gets_no_second_store_in_a_project(tmp_path: Path) -> None:
     """The folder is rejected even if the same mistake has created it earlier."""
     (tmp_path / ".quorate").mkdir()

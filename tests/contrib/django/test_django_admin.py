@@ -257,7 +257,6 @@ call_command("runserver", "{port}", "--noreload")
 """
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
     assert "Ran 13 tests" in manage(tmp_path, "test")

@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-import pytest
-
 from support.contrib.django_project import manage, write_project
 
 MODELS = """
@@ -47,7 +45,6 @@ print(len(seen), "locales")
 """
 
 
-@pytest.mark.slow
 def test_a_command_computes_what_its_view_would(tmp_path: Path) -> None:
     """It is February 1 in Auckland. The last caller has the defaults, and must not get the locale
     of an earlier one."""

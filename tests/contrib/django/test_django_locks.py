@@ -225,7 +225,6 @@ class WithRealCommits(Everywhere, TransactionTestCase):
 """
 
 
-@pytest.mark.slow
 def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Path) -> None:
     default = {
         "ENGINE": "django.db.backends.postgresql", "NAME": postgres.name, "HOST": HOST,
@@ -297,7 +296,6 @@ print("done")
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("where", ["view", "test"])
 def test_without_the_app_a_lock_also_lasts_until_the_commit(tmp_path: Path, where: str) -> None:
     """The first lock of the process is taken inside a transaction that has already begun. The
@@ -342,7 +340,6 @@ print("done")
 """
 
 
-@pytest.mark.slow
 def test_transactions_with_consecutive_locks_do_not_wait_for_each_other_forever(tmp_path):
     """Each transaction keeps its first lock, which belongs to another client, and waits for the
     other's. One has an explicit `wait`, so that always the other one fails."""

@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-import pytest
-
 from contrib.django.test_django_admin import SETTINGS, URLS
 from support.contrib.django_project import manage, write_project
 
@@ -86,13 +84,11 @@ class Admin(TestCase):
 """
 
 
-@pytest.mark.slow
 def test_the_admin_the_check_and_the_isolation_of_tests(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, jobs=JOBS, tests=TESTS, urls=URLS)
     assert "Ran 6 tests" in manage(tmp_path, "test")
 
 
-@pytest.mark.slow
 def test_tests_without_migrations_have_an_outbox(tmp_path: Path) -> None:
     settings = SETTINGS + 'DATABASES["default"]["TEST"] = {"MIGRATE": False}'
     write_project(tmp_path, settings, jobs=JOBS, tests=TESTS)

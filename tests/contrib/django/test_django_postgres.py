@@ -16,8 +16,6 @@ from support.servers.postgres import PASSWORD, ROLE, Postgres, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 ROLLBACK = """
 from django.db import transaction
 from quorate.contrib.django import client

@@ -39,7 +39,6 @@ class C(Visits, TransactionTestCase): pass
 """
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("spawn")
 @pytest.mark.parametrize("start_method", ["serial", "fork", "spawn"])
 def test_no_test_sees_another_or_the_configured_store(start_method: str, tmp_path: Path) -> None:
@@ -53,7 +52,6 @@ def test_no_test_sees_another_or_the_configured_store(start_method: str, tmp_pat
     assert not (tmp_path / "store").exists()
 
 
-@pytest.mark.slow
 def test_tests_run_without_the_connection_file_of_production(tmp_path: Path) -> None:
     write_project(
         tmp_path, 'QUORATE = {"ENDPOINTS": "./secrets/connection"}', jobs=JOBS, tests=TESTS

@@ -64,7 +64,6 @@ def test_the_tutorial_shows_the_files_of_the_django_example() -> None:
     assert shown == {name: (SHOP / name).read_text() for name in shown}
 
 
-@pytest.mark.slow
 def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Project) -> None:
     shop = Shop(project, "manage.py runserver --noreload")
     started = [project.start("manage.py quorate_worker") for _ in range(2)]
@@ -85,7 +84,6 @@ def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Proj
     assert reports == [(str(run.scheduled.astimezone(ZoneInfo("Europe/Berlin")).date()), 60)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -105,7 +103,6 @@ def test_under_gunicorn_queries_work_beside_locks_and_jobs(project: Project, opt
     assert project.client.locks() == []
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("unplug")
 @pytest.mark.parametrize("fault", ["stop", "unplug"])
 def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_path: Path) -> None:
@@ -123,7 +120,6 @@ def test_the_guide_shows_and_therefore_runs_the_busy_counter() -> None:
     assert code in (ROOT / "docs/guides/state-machines.md").read_text()
 
 
-@pytest.mark.slow
 def test_a_deployment_a_kill_and_a_rollback_lose_and_repeat_no_order(tmp_path: Path) -> None:
     counts = deployment.run(tmp_path, seconds=0, seed=1, delay_s=0.2)
     assert 0 < counts["seats sold by the new release"] < counts["seats sold"]
@@ -131,7 +127,6 @@ def test_a_deployment_a_kill_and_a_rollback_lose_and_repeat_no_order(tmp_path: P
     assert counts["feed events 'sold'"]
 
 
-@pytest.mark.slow
 def test_one_host_gets_a_game_room_and_no_guest_creates_one(project: Project) -> None:
     def send(method: str, path: str, **body: object) -> object:
         try:

@@ -9,8 +9,6 @@ from support.frameworks.servers import SERVERS, write_programs
 from support.servers.ports import free_port
 from support.waiting import wait_until
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(autouse=True)
 def programs(project: Project) -> None:

@@ -9,8 +9,6 @@ from support.frameworks.processes import Project
 from support.servers.ports import free_port
 from support.waiting import wait_until
 
-pytestmark = pytest.mark.slow
-
 JOB = """
 import os, sys, threading, quorate
 client = quorate.Client(timeout=60)

@@ -53,7 +53,6 @@ def test_the_tutorial_shows_the_files_of_the_example() -> None:
         assert (FARM / name).read_text() in tutorial
 
 
-@pytest.mark.slow
 def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
     project: Project, farm: Any
 ) -> None:
@@ -127,7 +126,6 @@ def test_each_task_is_finished_once_although_agents_are_killed_and_frozen(
     )
 
 
-@pytest.mark.slow
 @pytest.mark.external("postgres")
 @pytest.mark.parametrize("kind", ["folder", "postgres", "cluster"])
 def test_each_frame_is_rendered_once_beside_a_broken_agent_and_a_frozen_one(
@@ -181,7 +179,6 @@ def test_each_frame_is_rendered_once_beside_a_broken_agent_and_a_frozen_one(
         assert "no space left" in broken.output
 
 
-@pytest.mark.slow
 def test_the_web_service_applies_the_quota_and_the_rate_limit(project: Project) -> None:
     """No agent runs, so 20 tasks fill the quota. The 31st request of a minute is one too many."""
 
@@ -208,7 +205,6 @@ def test_the_web_service_applies_the_quota_and_the_rate_limit(project: Project) 
     server.stop()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("farm")
 @pytest.mark.parametrize(("error", "status"), [(ResultDiscarded, 410), (StoreFull, 503)])
 def test_the_web_service_responds_if_keys_are_short_of_room(
@@ -224,7 +220,6 @@ def test_the_web_service_responds_if_keys_are_short_of_room(
         asyncio.run(service.submit("ada", "teapot", "1"))
 
 
-@pytest.mark.slow
 def test_a_task_costs_the_same_with_a_backlog_of_100_and_of_5000(farm: Any) -> None:
     """The cost is the number of Python calls in the client and the store, for 20 tasks."""
     costs = []

@@ -8,8 +8,6 @@ from support.frameworks.processes import Project
 from support.frameworks.servers import SERVERS, Deployment, Server
 from support.waiting import wait_until
 
-pytestmark = pytest.mark.slow
-
 
 def servers(*gating: str) -> list[object]:
     """All servers; those that are not named run only at night."""

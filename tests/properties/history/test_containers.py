@@ -148,7 +148,6 @@ def drawn(draw: random.Random) -> list[Call]:
     return calls
 
 
-@pytest.mark.slow
 def test_a_drain_counts_as_many_steps_of_a_queue() -> None:
     draw = random.Random(5)
     verdicts = []

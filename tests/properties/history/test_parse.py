@@ -90,7 +90,6 @@ VALUES = st.recursive(
 )
 
 
-@pytest.mark.slow
 @given(value=VALUES)
 def test_a_value_may_have_any_characters(
     tmp_path_factory: pytest.TempPathFactory, value: Any

@@ -57,7 +57,6 @@ def test_a_long_text_is_judged_like_a_short_one(end: str, verdict: str) -> None:
     assert check_history(recorder.operations(), TextRegister(beginning)).verdict == verdict
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", [FifoQueue(), TextRegister()], ids=lambda model: model.name)
 def test_ten_times_the_operations_take_about_ten_times_the_memory(model: models.Model) -> None:
     """The values repeat, so that the queue is searched, and not judged by its unique writes."""

@@ -85,7 +85,6 @@ def explains(order: tuple[RecordedOperation, ...]) -> bool:
     return True
 
 
-@pytest.mark.slow
 def test_the_search_finds_an_order_whenever_there_is_one() -> None:
     draw = random.Random(1)
     verdicts = set()
@@ -107,7 +106,6 @@ def test_a_search_that_is_too_long_says_so() -> None:
     assert (outcome.verdict, outcome.reason) == ("unknown", "3 steps were not enough")
 
 
-@pytest.mark.slow
 def test_a_register_that_is_wrong_is_found_although_another_is_hard() -> None:
     writes = [f"wx{chr(97 + n)} wx{chr(65 + n)}" for n in range(16)]
     reads = [" ".join(f"rx{chr(97 + n * step % 16)}" for n in range(16)) for step in (5, 7, 9)]

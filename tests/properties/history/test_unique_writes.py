@@ -112,7 +112,6 @@ def test_a_read_of_an_unwritten_value_is_found_despite_open_calls(last: int, ver
     assert outcome.verdict == verdict
 
 
-@pytest.mark.slow
 def test_a_queue_with_open_calls_of_both_kinds_can_be_judged() -> None:
     history = [operation(i, "enqueue", i, i, None) for i in range(10)]
     history += [operation(20 + i, "enqueue", 20 + i, i, 15) for i in range(6)]

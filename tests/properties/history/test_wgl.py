@@ -177,7 +177,6 @@ def test_objects_of_different_keys_are_checked_separately(
     assert outcome.parts == len({op.key for op in history})
 
 
-@pytest.mark.slow
 def test_a_long_history_takes_hardly_more_steps_than_it_has_operations() -> None:
     history = linearizable_history(10_000, keys=50, clients=10, seed=1)
     outcome = check_history(history, CasRegister())

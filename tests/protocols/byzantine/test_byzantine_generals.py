@@ -187,7 +187,6 @@ def reference(generals: int, faults: int, silence: bool) -> tuple[int, int, int]
     return total, one, two
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("generals", "faults", "silence", "counts"),
     [
@@ -206,12 +205,10 @@ def test_every_behaviour_of_every_single_traitor(
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_five_generals_with_every_behaviour_of_every_single_traitor() -> None:
     assert tally(5, 1, False) == reference(5, 1, False) == (80, 0, 0)
 
 
-@pytest.mark.slow
 def test_four_generals_are_searched_to_the_end() -> None:
     small = check(build_world("byzantine_generals", "small"))
     assert {verdict.verdict for verdict in small.verdicts} == {"holds"}
@@ -242,7 +239,6 @@ def published(generals: int, faults: int) -> int:
     return (generals - 1) * (1 + published(generals - 1, faults - 1))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("faults", [1, 2, 3])
 def test_the_number_of_messages_is_that_of_the_paper(faults: int) -> None:
     calm = Faults(unsafe_ms=0, delay_us=(1_000, 1_000))

@@ -58,7 +58,6 @@ class Hall:
 WISHES = {"n1": ATTACK, "n2": RETREAT, "n3": ATTACK, "n4": RETREAT}
 
 
-@pytest.mark.slow
 def test_every_behaviour_of_a_traitor_in_all_four_instances_leaves_one_vector() -> None:
     hall = Hall(4, 1, "n4")
     assert len(hall.places) == 3 + 3 * 2  # once as a commander, three times as a lieutenant
@@ -96,7 +95,6 @@ def test_too_many_messages_are_rejected() -> None:
         build_world("interactive_generals", "main", {"nodes": 7, "faults": 3})
 
 
-@pytest.mark.slow
 def test_seeds_show_that_too_few_nodes_are_unsafe() -> None:
     task = Task(protocol="interactive_generals", settings={"nodes": 3, "traitors": "n3"})
     broken = {run.violated for run in campaign(task, first=0, count=60).failures}
@@ -104,7 +102,6 @@ def test_seeds_show_that_too_few_nodes_are_unsafe() -> None:
     assert broken
 
 
-@pytest.mark.slow
 def test_without_traitors_three_nodes_agree_in_every_schedule() -> None:
     for faults, distinct in ((0, 109), (1, 989)):
         world = build_world("interactive_generals", "small", {"faults": faults})

@@ -92,7 +92,6 @@ def test_a_client_needs_equal_replies_from_two_replicas() -> None:
     assert last_effects(client, *lies, ("r2", Reply(1))) == (Emit(Accepted(1)),)
 
 
-@pytest.mark.slow
 def test_no_schedule_lets_a_lying_primary_violate_an_invariant() -> None:
     result = check(build_world("pbft_normal_case", "small"), reduce=True)
     assert (result.exit_code, result.stop_reason) == (0, None)

@@ -125,7 +125,6 @@ def saying(traitor: str, lies: tuple[tuple[str, Message], ...]) -> World:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_lying_receiver_changes_nothing() -> None:
     world = build_world("reliable_broadcast", settings={"traitors": "p4"})
     promised = tuple(p for p in world.properties if p.name in ("consistency", "integrity"))
@@ -141,7 +140,6 @@ SPLIT = tuple(
 )
 
 
-@pytest.mark.slow
 def test_an_equivocating_sender_changes_nothing() -> None:
     result = check(saying("p1", SPLIT))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}

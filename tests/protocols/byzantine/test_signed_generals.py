@@ -138,7 +138,6 @@ def test_three_generals_withstand_a_traitor() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_g8_colluders_who_share_keys_are_tolerated_up_to_the_limit() -> None:
     assert run(faults=2, traitors="p1,p3").exit_code == 0
     assert run(generals=5, faults=2, traitors="p1,p3").exit_code == 0

@@ -152,7 +152,6 @@ def test_any_registrar_acceptor_or_leader_may_stop_after_all_have_joined() -> No
     assert set(found) == {"commits", "aborts"}
 
 
-@pytest.mark.slow
 def test_all_nodes_agree_on_the_outcome_in_every_schedule() -> None:
     for settings, counts in (
         ({}, {"distinct": 4_204, "transitions": 27_152, "depth": 25}),

@@ -1,7 +1,5 @@
 """Paxos Commit, rule by rule: Gray and Lamport, TODS 31(1) 2006, sections 4 and 5."""
 
-import pytest
-
 from quorate.kernel import (
     Ballot,
     Emit,
@@ -170,7 +168,6 @@ def test_with_no_faults_tolerated_it_is_two_phase_commit_with_one_acceptor() -> 
     assert [role.me for role in world.processes] == ["rm1", "rm2", "rm3", "n1", "l2"]
 
 
-@pytest.mark.slow
 def test_all_nodes_agree_on_the_outcome_in_every_schedule() -> None:
     result = check(build_world("paxos_commit", "small"))
     fared = {verdict.name: verdict.verdict for verdict in result.verdicts}

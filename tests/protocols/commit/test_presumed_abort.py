@@ -41,7 +41,6 @@ def forced(effects: tuple[object, ...]) -> list[Change]:
     return [c for e in effects if isinstance(e, Persist) and e.forced for c in e.changes]
 
 
-@pytest.mark.slow
 def test_a_commit_is_forced_to_disk_with_the_participants() -> None:
     after, effects = coordinator(prepared=BOTH).step(Timeout("commit"))
     assert forced(effects) == [Change("owing", BOTH)]

@@ -90,7 +90,6 @@ def test_the_number_of_forced_writes_is_that_of_the_paper(participants: int) -> 
     assert cost.forced_writes == 2 + participants
 
 
-@pytest.mark.slow
 def test_all_properties_hold_in_every_schedule() -> None:
     for readers, distinct, transitions in ((0, 1_002, 5_958), (1, 788, 4_565)):
         result = check(build_world("presumed_commit", "small", {"readers": readers}))

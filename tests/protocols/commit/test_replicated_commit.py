@@ -98,7 +98,6 @@ def endings(protocol: str, nodes: tuple[str, ...]) -> Counter[str]:
     return found
 
 
-@pytest.mark.slow
 def test_no_crash_of_coordinator_acceptor_or_leader_blocks() -> None:
     found = endings("replicated_commit", ("n1", "n2", "a3"))
     assert set(found) == {"commits", "aborts"}
@@ -111,7 +110,6 @@ def test_with_one_acceptor_it_is_two_phase_commit() -> None:
     assert [role.me for role in world.processes] == ["rm1", "rm2", "rm3", "n1", "l2"]
 
 
-@pytest.mark.slow
 def test_all_nodes_agree_on_the_outcome_in_every_schedule() -> None:
     for settings, counts in (
         ({"faults": 0}, {"distinct": 3_872, "transitions": 19_757, "depth": 21}),
@@ -123,7 +121,6 @@ def test_all_nodes_agree_on_the_outcome_in_every_schedule() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_it_holds_with_two_participants_and_three_acceptors() -> None:
     result = check(build_world("replicated_commit", "small"))
     pin("three acceptors", result, distinct=183_052, transitions=1_415_894, depth=28)

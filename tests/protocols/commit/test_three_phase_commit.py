@@ -213,16 +213,13 @@ def test_an_outcome_decided_for_all_is_repeated_after_a_crash() -> None:
     assert Send("rm3", Abort()) in effects
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("size2-283532-2814320-29")
 @pytest.mark.parametrize(
     ("size", "distinct", "transitions", "depth"),
     [
         ({"participants": 2, "crashes": 1}, 980, 4_563, 17),
         ({"participants": 2, "crashes": 3}, 13_826, 108_319, 21),
-        pytest.param(
-            {"participants": 3, "crashes": 2}, 283_532, 2_814_320, 29, marks=pytest.mark.slow
-        ),
+        pytest.param({"participants": 3, "crashes": 2}, 283_532, 2_814_320, 29),
     ],
 )
 def test_recovery_holds_in_every_schedule(
@@ -243,7 +240,6 @@ def test_one_slow_message_leads_to_disagreement(network: Network) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_partition_leads_to_disagreement() -> None:
     cut = {
         "timing": "uniform",

@@ -1,7 +1,5 @@
 """Chandra and Toueg's consensus, rule by rule: JACM 43(2) 1996, figure 6."""
 
-import pytest
-
 from quorate.kernel import CancelTimer, Emit, Ignore, Majority, Receive, Send, Start, Timeout
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
@@ -113,7 +111,6 @@ def test_a_restarted_node_starts_a_new_round() -> None:
     assert (after.round, after.estimate, after.stamp) == (2, "new", 1)
 
 
-@pytest.mark.slow
 def test_three_nodes_agree_in_every_schedule_of_two_rounds_and_a_crash() -> None:
     result = check(build_world("chandra_toueg", "small"), crashes=1)
     fared = {verdict.name: verdict.verdict for verdict in result.verdicts}

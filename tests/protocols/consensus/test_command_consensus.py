@@ -87,7 +87,6 @@ def test_the_construction_solves_command_consensus() -> None:
     pin("as it was", result, distinct=140, transitions=291, depth=10)
 
 
-@pytest.mark.slow
 def test_the_construction_solves_it_for_four_generals() -> None:
     result = check(build_world("command_consensus", "small", {"generals": 4}))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}

@@ -169,7 +169,6 @@ def test_three_nodes_agree_in_two_rounds_whenever_one_of_them_fails() -> None:
     pin("as it was", result, distinct=3_382, transitions=12_229, depth=16)
 
 
-@pytest.mark.slow
 def test_failure_notices_may_overtake_messages() -> None:
     assert fared("small", network=Network.MULTISET) == {"holds"}
 
@@ -180,7 +179,6 @@ def test_one_round_does_not_tolerate_a_failure() -> None:
     assert result.violation.name == "agreement"
 
 
-@pytest.mark.slow
 def test_patient_nodes_agree_despite_crashes_and_losses() -> None:
     assert fared("patient") == {"holds"}
 
@@ -205,7 +203,6 @@ def voting(waits: int) -> dict[str, FlpResult]:
     }
 
 
-@pytest.mark.slow
 def test_waiting_for_two_of_three_votes_is_bivalent_and_may_disagree() -> None:
     found = voting(2)
     assert {votes for votes, one in found.items() if one.bivalent} == {"011", "101", "110"}
@@ -215,7 +212,6 @@ def test_waiting_for_two_of_three_votes_is_bivalent_and_may_disagree() -> None:
         assert (one.given_up is not None and one.given_up.name == DISAGREES) == bool(one.bivalent)
 
 
-@pytest.mark.slow
 def test_waiting_for_all_votes_is_univalent_and_may_block() -> None:
     for votes, one in voting(3).items():
         assert one.initials == (Initial(votes, (min(votes),), True),)

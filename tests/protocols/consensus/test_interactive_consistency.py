@@ -93,7 +93,6 @@ def test_consensus_selects_the_most_frequent_value_or_the_least_of_several(
     assert effects == (Emit(Decided(decided)),)
 
 
-@pytest.mark.slow
 def test_the_construction_solves_interactive_consistency() -> None:
     result = check(build_world("interactive_consistency", "small"))
     assert set(fared(result).values()) == {"holds"}
@@ -101,7 +100,6 @@ def test_the_construction_solves_interactive_consistency() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_the_construction_on_top_solves_consensus() -> None:
     result = check(build_world("interactive_consistency", "consensus"), reduce=True)
     found = fared(result)
@@ -110,7 +108,6 @@ def test_the_construction_on_top_solves_consensus() -> None:
     pin("as it was", result, distinct=20_772, transitions=79_903, depth=20)
 
 
-@pytest.mark.slow
 def test_a_world_without_crashes_is_small() -> None:
     result = check(build_world("interactive_consistency", "consensus", {"faults": 0}), crashes=0)
     assert set(fared(result).values()) == {"holds"}

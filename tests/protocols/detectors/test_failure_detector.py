@@ -181,7 +181,6 @@ RETURNS = {"stop_rate": 0, "bit_rot": 0, "misdirected": 0}  # every node does th
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_growing_timeout_is_complete_and_eventually_accurate() -> None:
     for settings in ({"nodes": 5}, {"wait_ms": 1}):
         task = Task(protocol="failure_detector", settings=settings, fault_settings=SHORT)
@@ -189,7 +188,6 @@ def test_a_growing_timeout_is_complete_and_eventually_accurate() -> None:
         assert (result.failures, result.bounded) == ((), 0)
 
 
-@pytest.mark.slow
 def test_the_accurate_variant_is_accurate_in_every_schedule() -> None:
     settings = {"nodes": 2, "probes": 2, "crashes": 1}
     base = only(build_world("failure_detector", "accurate", settings), strong_accuracy)
@@ -206,7 +204,6 @@ def test_the_accurate_variant_loses_only_completeness() -> None:
     assert set(lost) == {completeness.name}
 
 
-@pytest.mark.slow
 def test_the_accurate_variant_is_complete_if_all_nodes_return() -> None:
     base = only(build_world("failure_detector", "accurate"), completeness)
     assert broken(base, 50, **RETURNS, **SHORT) == {}
@@ -220,7 +217,6 @@ def test_the_live_variant_is_complete_but_never_accurate() -> None:
     assert lost == {eventual_accuracy.name: 20}
 
 
-@pytest.mark.slow
 def test_a_timeout_above_the_longest_delay_is_eventually_accurate() -> None:
     base = build_world("failure_detector", "live", {"wait_ms": 20})
     assert broken(only(base, eventual_accuracy), 50, **SHORT) == {}
@@ -235,7 +231,6 @@ def test_the_live_variant_suspects_a_slow_node() -> None:
     assert len(result.violation.trace.records) == 1 + TRIES + 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("wait_ms", [10, 40])
 @pytest.mark.parametrize("count", [4, pytest.param(20, marks=pytest.mark.nightly)])
 def test_a_stopped_node_is_suspected_within_the_detection_time(wait_ms: int, count: int) -> None:
@@ -255,7 +250,6 @@ def test_a_stopped_node_is_suspected_within_the_detection_time(wait_ms: int, cou
     assert seen
 
 
-@pytest.mark.slow
 def test_one_probe_of_two_nodes_in_every_schedule_with_a_crash() -> None:
     result = check(build_world("failure_detector", "small"))
     assert result.exit_code == 0

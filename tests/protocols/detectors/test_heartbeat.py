@@ -135,21 +135,18 @@ def broken(base: World, seeds: int, **knobs: int) -> dict[str, int]:
 SHORT = {"unsafe_ms": 2_000, "heal_ms": 10_000}
 
 
-@pytest.mark.slow
 def test_a_growing_timeout_is_complete_and_eventually_accurate() -> None:
     task = Task(protocol="heartbeat", settings={"wait_ms": 5}, fault_settings=SHORT)
     result = campaign(task, first=0, count=40)
     assert (result.failures, result.bounded) == ((), 0)
 
 
-@pytest.mark.slow
 def test_the_accurate_variant_loses_only_completeness() -> None:
     base = build_world("heartbeat", "accurate")
     assert broken(only(base, strong_accuracy, notification), 40, **SHORT) == {}
     assert set(broken(only(base, completeness), 40, **SHORT)) == {completeness.name}
 
 
-@pytest.mark.slow
 def test_the_live_variant_is_complete_but_never_accurate() -> None:
     base = build_world("heartbeat", "live")
     assert broken(only(base, completeness, notification), 40, **SHORT) == {}
@@ -157,7 +154,6 @@ def test_the_live_variant_is_complete_but_never_accurate() -> None:
     assert lost == {eventual_accuracy.name: 10}
 
 
-@pytest.mark.slow
 def test_a_timeout_above_interval_and_delay_is_accurate_if_synchronous() -> None:
     for wait_ms, expected in ((BEAT_MS[1] + 2, 0), (BEAT_MS[1] - 10, 10)):
         base = only(build_world("heartbeat", "live", {"wait_ms": wait_ms}), strong_accuracy)
@@ -165,14 +161,12 @@ def test_a_timeout_above_interval_and_delay_is_accurate_if_synchronous() -> None
         assert sum(run.violated == strong_accuracy.name for run in runs) == expected
 
 
-@pytest.mark.slow
 def test_two_heartbeats_of_two_nodes_in_every_schedule_with_a_crash() -> None:
     result = check(build_world("heartbeat", "small"))
     assert result.exit_code == 0
     pin("as it was", result, distinct=77_860, transitions=262_431, depth=23)
 
 
-@pytest.mark.slow
 def test_the_accurate_variant_is_accurate_in_every_schedule() -> None:
     settings = {"nodes": 2, "beats": 2, "crashes": 1}
     result = check(only(build_world("heartbeat", "accurate", settings), strong_accuracy))

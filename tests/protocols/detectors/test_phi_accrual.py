@@ -133,7 +133,6 @@ def test_invalid_settings_are_rejected(setting: str) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_only_started_incarnations_are_trusted_in_every_schedule() -> None:
     result = check(build_world("phi_accrual", "small"))
     assert result.exit_code == 0

@@ -226,7 +226,6 @@ def test_the_timeout_of_a_probe_is_within_the_period() -> None:
 # As a whole.
 
 
-@pytest.mark.slow
 def test_it_holds_with_more_nodes_and_in_random_order() -> None:
     for settings in ({"nodes": 6}, {"in_turn": False}):
         task = Task(protocol="swim", settings=settings, fault_settings={"unsafe_ms": 1_000})
@@ -234,7 +233,6 @@ def test_it_holds_with_more_nodes_and_in_random_order() -> None:
         assert (result.failures, result.bounded) == ((), 0)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("nodes", "expected"), [(4, 1.421), (8, 1.515), (16, 1.551)], ids="{}".format
 )
@@ -248,7 +246,6 @@ def test_a_failed_node_is_probed_as_soon_as_the_paper_says(nodes: int, expected:
     assert abs(mean - 1 / chance) < 4 * deviation
 
 
-@pytest.mark.slow
 def test_it_holds_in_every_schedule_in_which_one_of_three_probes() -> None:
     base = build_world("swim", "small")
     result = check(msgspec.structs.replace(base, properties=(honesty, noticed)))

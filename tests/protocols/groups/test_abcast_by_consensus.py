@@ -1,7 +1,5 @@
 """ABCAST by consensus: the reduction of Chandra and Toueg, JACM 43(2) 1996, section 7."""
 
-import pytest
-
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -121,7 +119,6 @@ def test_delivered_messages_survive_a_crash() -> None:
     assert outputs(effects) == [Delivered(1, 1, "a", "n1"), Multicast("b", 2)]
 
 
-@pytest.mark.slow
 def test_all_deliver_the_same_in_every_schedule() -> None:
     """If no rounds are left after a crash, a request need not be delivered."""
     for settings, verdicts, counts in (

@@ -101,7 +101,6 @@ TURNOVER = {"members": 2, "speakers": -2, "views": 2, "crashing": 1, "crashes": 
 @pytest.mark.nightly(
     except_for=["abcast_by_token-settings3-2963-8132", "abcast_by_sequencer-settings0-2209-6038"]
 )
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "settings", "distinct", "transitions"),
     [

@@ -80,7 +80,6 @@ def test_at_the_end_of_a_view_texts_without_a_timestamp_are_delivered_by_sender(
 TURNOVER = {"members": 2, "speakers": 1, "views": 2, "crashing": 1, "crashes": 1}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),
     [

@@ -62,7 +62,6 @@ def test_a_new_view_drops_texts_that_depend_on_lost_ones() -> None:
 TURNOVER = {"members": 2, "speakers": -2, "views": 2, "crashing": 1, "crashes": 1}
 
 
-@pytest.mark.slow
 @pytest.mark.nightly(except_for=["settings0-690-1552"])
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),

@@ -32,7 +32,6 @@ def test_a_joining_node_decides_the_first_delivered_value() -> None:
     assert effects == (Emit(Decided("c")),)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),
     [

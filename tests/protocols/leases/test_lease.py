@@ -227,7 +227,6 @@ def fares(world: World, judged: Property) -> str:
     return verdict.verdict
 
 
-@pytest.mark.slow
 def test_at_most_one_client_holds_the_lease_within_the_drift_limit() -> None:
     result = check(lease.small())
     assert result.exit_code == 0
@@ -238,12 +237,10 @@ def test_at_most_one_client_holds_the_lease_within_the_drift_limit() -> None:
     pin("lease, two clients", result, distinct=93_000, transitions=369_388, depth=21)
 
 
-@pytest.mark.slow
 def test_clocks_beyond_the_drift_limit_lead_to_two_holders() -> None:
     assert fares(lease.small(drift_ppm=245_000), exclusion) == "violated"
 
 
-@pytest.mark.slow
 def test_a_client_paused_past_its_lease_is_fenced_off() -> None:
     pausing = lease.small(looks=False)
     assert fares(pausing, exclusion) == "violated"
@@ -251,7 +248,6 @@ def test_a_client_paused_past_its_lease_is_fenced_off() -> None:
     assert fares(swapped(pausing, WithoutFencing), fencing) == "violated"
 
 
-@pytest.mark.slow
 def test_rivals_get_the_lease_even_if_terms_are_long() -> None:
     world = msgspec.structs.replace(lease.world(term_ms=1_000), properties=(progress,))
     runs = [simulate(world, seed=s, faults=Faults.swarm(s, **LONG)) for s in range(40)]

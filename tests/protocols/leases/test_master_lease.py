@@ -201,7 +201,6 @@ def test_a_client_that_writes_also_reads() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_at_most_one_master_in_every_schedule() -> None:
     result = check(master_lease.small())
     assert [verdict.verdict for verdict in result.verdicts] == ["holds", "holds"]
@@ -239,13 +238,11 @@ def broken(prop: Property, acts: tuple[Act, ...], seeds: range, **settings: Any)
     return sum(run.violated == prop.name for run in runs)
 
 
-@pytest.mark.slow
 def test_clocks_beyond_the_drift_limit_lead_to_stale_reads() -> None:
     assert broken(linearizable_register, (*LATE, CUT), SLOW_MASTER, drift_ppm=20_000) > 0
     assert broken(linearizable_register, (*LATE, CUT), SLOW_MASTER, drift_ppm=700_000) == 0
 
 
-@pytest.mark.slow
 def test_a_master_paused_past_its_lease_notices_its_end() -> None:
     short = {"term_ms": 300, "calls": 40}
     assert broken(exclusion, (PAUSE, WAKE), range(5), **short) == 0

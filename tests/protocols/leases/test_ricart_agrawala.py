@@ -81,7 +81,6 @@ def test_a_request_is_repeated_to_nodes_that_have_not_replied() -> None:
     assert sends(effects) == [Send("n3", Request(5))]
 
 
-@pytest.mark.slow
 def test_exclusion_and_progress_hold_in_every_schedule() -> None:
     for settings, counts in (
         ({}, {"distinct": 35, "transitions": 118, "depth": 9}),

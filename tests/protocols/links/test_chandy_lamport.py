@@ -173,7 +173,6 @@ class System:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_the_recorded_state_lies_on_a_run_from_the_same_beginning_to_the_same_end() -> None:
     swaps = under_way = 0
     for seed in range(40):
@@ -209,7 +208,6 @@ def test_a_node_outputs_its_opening_balance() -> None:
 # Every schedule.
 
 
-@pytest.mark.slow
 def test_every_snapshot_of_two_nodes_is_consistent() -> None:
     for settings, counts in (
         ({}, {"distinct": 462, "transitions": 3_067, "depth": 10}),
@@ -220,7 +218,6 @@ def test_every_snapshot_of_two_nodes_is_consistent() -> None:
         pin("as it was", result, **counts)
 
 
-@pytest.mark.slow
 def test_every_snapshot_of_two_transfers_each_is_consistent() -> None:
     result = check(build_world("chandy_lamport", "small", {"transfers": 2}))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}

@@ -29,7 +29,6 @@ def emitted(event: Event) -> Happened:
     return output
 
 
-@pytest.mark.slow
 def test_clocks_advance_at_each_step_of_a_node() -> None:
     for timer in ("act", "send"):
         assert emitted(Timeout(timer)) == Happened(4, 8, (2, 4, 0))
@@ -83,7 +82,6 @@ def test_the_observer_derives_the_past_without_clocks() -> None:
     assert past.inexact
 
 
-@pytest.mark.slow
 def test_vector_clocks_give_exactly_the_order_of_the_trace() -> None:
     """The simulator knows which step sent each received message, without clocks."""
     related = concurrent = 0
@@ -110,7 +108,6 @@ def test_vector_clocks_give_exactly_the_order_of_the_trace() -> None:
     assert concurrent > 1_000
 
 
-@pytest.mark.slow
 def test_timestamps_are_right_in_every_schedule() -> None:
     for settings, counts in (
         ({}, {"distinct": 139, "transitions": 201, "depth": 7}),

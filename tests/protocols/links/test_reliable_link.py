@@ -160,7 +160,6 @@ def _arrivals(outcome: SimulationResult, kind: type) -> list[Any]:
     return [e.msg for e in events if isinstance(e, Receive) and isinstance(e.msg, kind)]
 
 
-@pytest.mark.slow
 def test_a_reliable_link_hides_the_faults_of_the_network() -> None:
     for seed in range(20):
         outcome = _run(seed, drop=0.3, duplicate=0.3, delay=0.3)

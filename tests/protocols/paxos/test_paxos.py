@@ -290,7 +290,6 @@ def test_a_latecomer_may_begin_at_any_time() -> None:
 # Quorums of two sizes: only quorums of different phases must intersect.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("phase1", "phase2", "verdict", "states"),
     [(3, 1, "holds", 24_354), (2, 1, "violated", None)],
@@ -313,7 +312,6 @@ def fared(result: Result) -> dict[str, str]:
     return {verdict.name: verdict.verdict for verdict in result.verdicts}
 
 
-@pytest.mark.slow
 def test_what_a_majority_has_accepted_survives_a_crash() -> None:
     result = check(build_world("paxos", "uniform"))
     assert fared(result)["dynamic uniformity"] == "holds"
@@ -326,7 +324,6 @@ def _who_knows_agrees(state: GlobalState) -> bool:
     return len(known) <= 1
 
 
-@pytest.mark.slow
 def test_acting_too_early_breaks_uniformity() -> None:
     knowing = always("who knows agrees", _who_knows_agrees, reads_actors=True)
     mutant = build_world("paxos", mutant="decides_before_majority_accepts")

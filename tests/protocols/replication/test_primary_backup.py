@@ -68,7 +68,6 @@ def test_a_client_takes_one_response_to_each_call() -> None:
     assert client.step(Receive("n1", Answer(1, 1))) == (client, (Ignore("already answered"),))
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("settings0-123840-765417")
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),

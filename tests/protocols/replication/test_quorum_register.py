@@ -104,7 +104,6 @@ def test_disjoint_quorums_are_rejected() -> None:
         build_world("quorum_register", settings={"reading": 1, "writing": 2})
 
 
-@pytest.mark.slow
 def test_it_is_atomic_in_every_schedule_of_two_replicas() -> None:
     settings = {"replicas": 2, "reads": 2}
     result = check(build_world("quorum_register", "small", settings))
@@ -155,7 +154,6 @@ def test_it_is_atomic_in_every_schedule_of_two_replicas_of_three_votes() -> None
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("votes", "reading", "writing", "counts"),
     [
@@ -185,7 +183,6 @@ def test_it_is_atomic_in_every_schedule_of_giffords_examples(
     pin("as it was", result, **counts)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "counts"),
     [

@@ -205,7 +205,6 @@ def test_with_reliable_timeouts_there_seems_to_be_one_copy() -> None:
     pin("as it was", result, distinct=1_472, transitions=3_525, depth=31)
 
 
-@pytest.mark.slow
 def test_if_all_are_available_the_order_of_messages_does_not_matter() -> None:
     settings = {"tasks": "w r", "votes": 2}
     result = check(build_world("read_one_write_all", "small", settings))
@@ -222,7 +221,6 @@ def test_lost_or_late_messages_cause_a_split_brain(network: Network, steps: int)
     assert len(result.violation.trace.records) == steps
 
 
-@pytest.mark.slow
 def test_conflicting_writes_are_noticed() -> None:
     (mutant,) = (
         m
@@ -232,7 +230,6 @@ def test_conflicting_writes_are_noticed() -> None:
     assert check(mutant.control()).exit_code == 0
 
 
-@pytest.mark.slow
 def test_with_quorum_voting_there_always_seems_to_be_one_copy() -> None:
     world = build_world("read_one_write_all", settings={"votes": 2})
     assert not world.synchronous

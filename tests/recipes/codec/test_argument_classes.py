@@ -167,7 +167,6 @@ for context in RequestFactory().post("/pay"), connection, connections["default"]
 """
 
 
-@pytest.mark.slow
 def test_the_rows_queries_and_requests_of_django():
     """The program has its own process, because Django's settings can be configured only once."""
     environment = os.environ | {"PYTHONPATH": str(TESTS)}

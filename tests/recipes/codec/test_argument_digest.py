@@ -525,7 +525,6 @@ def test_a_keyword_only_parameter_counts_by_its_name():
     assert digest_of(later, (), {"cents": 5}) == first != digest_of(other, (), {"euros": 5})
 
 
-@pytest.mark.slow
 def test_two_calls_have_one_digest_exactly_if_their_data_is_equal_in_any_process(seeds):
     """Two processes with different hashes of strings build different values from each description.
 

@@ -72,7 +72,6 @@ def digests():
     return [[*digest(request).values] for amount in (5, 500) for request in requests(amount)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("implementation", ["upb", "python"])
 def test_a_message_with_a_map_is_the_same_request_in_another_process(implementation):
     """Each process of upb has its own order. The implementation in Python has yet another."""

@@ -5,13 +5,10 @@ import os
 import sys
 from subprocess import PIPE, Popen
 
-import pytest
-
 from support.paths import ROOT
 from support.waiting import HANG_S
 
 
-@pytest.mark.slow
 def test_three_terminals_show_the_same_lines(endpoints: str) -> None:
     names = "ada", "bo", "cy"
     options = {"cwd": ROOT / "examples/chat", "env": os.environ | {"QUORATE": endpoints}}

@@ -6,7 +6,6 @@ from campaigns.groups.seeded import STORES, scenario, seed_that_catches
 from support.simulator import run_seed
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.parametrize("store", sorted(set(STORES)))
 def test_a_group_keeps_its_promises_under_faults(store: str) -> None:
     run = run_seed(scenario, STORES.index(store))
@@ -14,7 +13,6 @@ def test_a_group_keeps_its_promises_under_faults(store: str) -> None:
     assert run.result
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "promise", ["fifo order", "view agreement", "a member that misses an event is told"]
 )

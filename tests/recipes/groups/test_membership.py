@@ -29,7 +29,6 @@ def test_the_advice_for_an_info_that_is_a_dataclass_can_be_followed() -> None:
     assert encode_info(dataclasses.asdict(agent)) == b'{"cpus":4}'
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_member_exists_as_long_as_its_process(world: World) -> None:
     start_replicas(world)

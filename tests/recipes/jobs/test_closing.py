@@ -141,7 +141,6 @@ async def test_the_block_around_run_still_closes_the_client(world: World) -> Non
         await asyncio.wait_for(running, 1)
 
 
-@pytest.mark.slow
 def test_a_blocking_client_is_closed_only_by_the_block_around_its_jobs(tmp_path: Path) -> None:
     """The job is still in its own block when the program leaves the outer one."""
     inside, ended = threading.Event(), []
@@ -215,7 +214,6 @@ async def test_a_shutdown_and_a_lost_lock_cancel_a_function_only_once(world: Wor
     assert saved == [True]
 
 
-@pytest.mark.slow
 def test_a_blocking_client_closes_although_a_callback_ignores_its_cancellation(
     tmp_path: Path,
 ) -> None:
@@ -237,7 +235,6 @@ def test_a_blocking_client_closes_although_a_callback_ignores_its_cancellation(
     assert not closing.is_alive()
 
 
-@pytest.mark.slow
 def test_an_error_after_the_client_has_closed_is_logged(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -257,7 +254,6 @@ def test_an_error_after_the_client_has_closed_is_logged(
 
 
 @pytest.mark.parametrize("kind", ["one replica", ETCD_API, "pbft"])
-@pytest.mark.slow("pbft")
 @simulate(seeds=1)
 async def test_a_cleanup_can_use_an_object_after_all_tasks_were_cancelled(
     world: World, kind: str
@@ -364,7 +360,6 @@ EXITING = """
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "job",
     [
@@ -384,7 +379,6 @@ def test_sys_exit_in_a_signal_handler_is_a_graceful_shutdown(job: str, tmp_path:
         assert RunOutcome.FAILED not in [record.outcome for record in client.jobs.runs("work")]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("callback", ["alerts", "awaits_alert"])
 def test_on_failure_gets_the_grace_period_after_sys_exit(callback: str, tmp_path: Path) -> None:
     job = f"client.singleton('work', ttl=3600, on_failure={callback})(lambda: 1 / 0)"

@@ -87,7 +87,6 @@ class Job:
         return [round(later - earlier) for earlier, later in pairwise(self.starts)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("error", "waits"),
     [
@@ -134,7 +133,6 @@ async def test_a_function_can_give_up_while_it_is_being_stopped(world: World, re
     assert await job.waits() == []
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_that_starts_does_not_cut_the_wait_short(world: World) -> None:
     async def work(run: JobRun) -> None:
@@ -149,7 +147,6 @@ async def test_a_worker_that_starts_does_not_cut_the_wait_short(world: World) ->
     assert round(job.starts[1] - job.starts[0]) == 10
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shards", [0, 1], ids=["singleton", "shard"])
 @pytest.mark.parametrize(("error", "least_s"), [(RetryAfter(9), 9), (GiveUp(), 0.9)], ids=repr)
 @simulate(seeds=1)

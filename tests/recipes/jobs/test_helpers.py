@@ -15,7 +15,6 @@ from support.waiting import HANG_S, eventually, wait_until
 DAY_S = 86_400
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", ["gather", "to_thread"])
 def test_a_job_cannot_wait_for_its_own_lock_through_a_helper(way: str, tmp_path: Path) -> None:
     errors: list[BaseException] = []
@@ -61,7 +60,6 @@ async def test_a_task_that_a_scheduled_run_leaves_behind_gets_the_lock_afterward
         assert await tasks[0]
 
 
-@pytest.mark.slow
 def test_a_thread_stops_as_soon_as_its_function_has_raised(tmp_path: Path) -> None:
     """`on_failure` waits for the thread. Its question must not make the failure an interruption."""
     stopped, seen = threading.Event(), []
@@ -120,7 +118,6 @@ FORK = """
 """
 
 
-@pytest.mark.slow
 def test_a_forked_child_can_only_read_the_data_of_a_run(tmp_path: Path) -> None:
     with Client(tmp_path, timeout=HANG_S) as client:
         client.locks()  # so that the program has no server as a child
@@ -161,7 +158,6 @@ STARVED = """
 """
 
 
-@pytest.mark.slow
 def test_health_says_so_while_the_main_thread_keeps_greenlets_from_running(tmp_path: Path) -> None:
     with Program(tmp_path, STARVED) as program:
         assert program.finish() == ["[False]"]

@@ -14,8 +14,6 @@ from support.client.helpers import Held
 from support.client.programs import Program
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 CLIENT = """
     import asyncio, concurrent.futures, multiprocessing, os, signal, sys, threading, time, quorate
     client = quorate.Client(timeout=60)

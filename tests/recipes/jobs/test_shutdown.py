@@ -18,8 +18,6 @@ from support.client.programs import Program
 from support.simulator import World, simulate
 from support.waiting import wait_until
 
-pytestmark = pytest.mark.slow
-
 PATCH = "from gevent import monkey; monkey.patch_all()"
 IMPORTS = "import asyncio, os, signal, sys, threading, time, quorate"
 BLOCKING = IMPORTS + "; client = quorate.Client(timeout=30)"

@@ -76,7 +76,6 @@ async def test_a_singleton_that_has_returned_starts_again_only_if_it_has_left_wo
 
 
 @pytest.mark.parametrize("kind", ["one replica", "postgres", ETCD_API, "pbft"])
-@pytest.mark.slow("pbft")
 @simulate(seeds=1)
 async def test_a_shard_that_has_returned_keeps_its_lock_and_its_value(
     world: World, kind: str

@@ -76,7 +76,6 @@ async def attempts_of(client, read, interfere=None, *, writes=True):
     return attempts
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_function_is_repeated_exactly_if_a_key_that_it_has_read_has_changed(site):
     """A rival puts or deletes one key. That repeats a function, whether it writes or not, if the

@@ -76,7 +76,6 @@ def test_a_client_started_while_the_event_loop_ends_ends_with_it() -> None:
     assert [task.done() for task in tasks] == [True, True]
 
 
-@pytest.mark.slow
 def test_a_garbage_collected_client_leaves_no_task_and_no_connection(
     caplog: pytest.LogCaptureFixture,
 ) -> None:

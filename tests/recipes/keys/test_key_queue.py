@@ -4,8 +4,6 @@ import asyncio
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from quorate import Client, ServiceError
 from quorate.recipes.keys.core import ClientCore
 from support.client.helpers import spy
@@ -144,7 +142,6 @@ async def test_calls_that_conflict_on_different_keys_do_not_wait_for_each_other(
         await asyncio.gather(*(count(number % 10) for number in range(50)))
 
 
-@pytest.mark.slow
 def test_threads_that_share_a_client_take_turns(tmp_path):
     """Each of 16 threads makes one call, and all have read the key before the first one writes."""
     attempts, barrier = [], threading.Barrier(16)

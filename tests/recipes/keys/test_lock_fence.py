@@ -110,7 +110,6 @@ async def _put_atomically(t: quorate.AsyncTransaction) -> None:
     t.put("a", await t.get("a", 0) + 1)
 
 
-@pytest.mark.slow
 @on_site
 async def test_each_write_takes_effect_for_a_holder_and_none_for_a_former_one(site: Site) -> None:
     """The former holder still sees `held`, so it is the store that rejects its writes."""
@@ -459,7 +458,6 @@ def test_an_interrupt_never_leaves_a_fence_behind() -> None:
         assert not active_fences()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("namespace", ["", "other"])
 def test_a_block_does_not_affect_a_two_phase_commit(
     client: quorate.Client, tmp_path: Path, namespace: str
@@ -632,7 +630,6 @@ with quorate.Client(sys.argv[1], timeout=600) as client:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("inherits", [0, 1])
 def test_a_pool_forgets_an_ended_block_but_the_work_of_the_block_does_not(tmp_path, inherits):
     """A pool starts its thread inside a block, and is used in four ways after the block. Then a
@@ -684,7 +681,6 @@ def test_an_ended_block_is_dropped_only_where_it_may_have_been_inherited(monkeyp
         assert context.run(enter_again) == [*(["live", "b"] if inherits else every), "a", "live"]
 
 
-@pytest.mark.slow
 def test_a_blocking_call_is_not_fenced_by_a_block_that_its_thread_has_inherited(
     client: quorate.Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -50,7 +50,6 @@ class Settings:
             raise ValueError("a number is 0 or more")
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_a_mirror_is_as_current_as_it_says(world: World) -> None:
     start_replicas(world)
@@ -88,7 +87,6 @@ async def test_a_mirror_is_as_current_as_it_says(world: World) -> None:
     assert seen[-1][2] >= written[-3][1]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_mirror_keeps_the_latest_value_that_fits(world: World) -> None:
     start_replicas(world)
@@ -117,7 +115,6 @@ async def test_a_mirror_keeps_the_latest_value_that_fits(world: World) -> None:
         assert config.value.number == 3
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_mirror_with_keys_that_are_not_text_continues_after_an_invalid_value(
     world: World,
@@ -139,7 +136,6 @@ async def test_following_an_unreachable_store_raises_unavailable(world: World) -
                 await asyncio.wait_for(follow, 5)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_many_changes_at_once_cause_few_new_values(world: World) -> None:
     """Otherwise, a mirror of many keys would block the program whenever they change."""
@@ -153,7 +149,6 @@ async def test_many_changes_at_once_cause_few_new_values(world: World) -> None:
         assert decoded.call_count < 20
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_mirror_never_shows_a_part_of_a_transaction(world: World) -> None:
     """Not even if it takes many pages, or the mirror has to begin again with a snapshot."""
@@ -234,7 +229,6 @@ class Address(msgspec.Struct):
     port: Annotated[int, msgspec.Meta(ge=1)] = 80
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_value_that_violates_a_field_constraint_is_not_used(world: World) -> None:
     start_replicas(world)

@@ -321,7 +321,6 @@ async def read(s):
         await s.trigger.wait_until(lambda state: function() and state.calls > 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [atomic, update, retrying, command, read])
 @pytest.mark.parametrize("client_class", [quorate.Client, quorate.AsyncClient])
 def test_no_call_takes_effect_twice(client_class, kind, tmp_path):

@@ -247,7 +247,6 @@ def test_another_client_is_not_checked(kinds):
         assert int(other.get("lines").value) == len(kinds)
 
 
-@pytest.mark.slow
 def test_a_process_that_a_function_forks_can_write(client):
     def fork(_):
         with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
@@ -321,7 +320,6 @@ def test_a_singleton_cannot_publish_in_a_function_but_a_signal_handler_can(clien
     assert client.lock("leader").state().value == b"stopping"
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
 def test_an_interrupt_never_leaves_a_thread_unable_to_write(client):
     (function := client.atomic(lambda _: None))()  # the first call imports modules

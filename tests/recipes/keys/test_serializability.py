@@ -160,7 +160,6 @@ def seed_counts(few, many):
     return pytest.mark.parametrize("seeds", [few, pytest.param(many, marks=pytest.mark.nightly)])
 
 
-@pytest.mark.slow
 @seed_counts(10, 500)
 def test_atomic_functions_are_serializable_on_simulated_hosts(seeds, monkeypatch):
     """The last lines are the control: the check must fail if a commit ignores ranges."""

@@ -29,7 +29,6 @@ with quorate.Client(sys.argv[1], timeout=60) as client:
 THROUGH_A_CHILD = ["-c", "import subprocess, sys; sys.exit(subprocess.call(sys.argv[1:]))"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("between", [[], [sys.executable, *THROUGH_A_CHILD]], ids=["child", "far"])
 def test_a_process_overtakes_a_writer_and_keeps_it_out_after_the_reader_ends(tmp_path, between):
     """With a TTL of 600 s, the writer gets its turn only if the process revokes the lease."""
@@ -152,7 +151,6 @@ async def test_a_process_keeps_its_place_if_the_ancestor_does_not_respond(world,
         assert holding(child) == [True]
 
 
-@pytest.mark.slow
 def test_a_command_overtakes_a_writer_and_passes_the_lock_on(tmp_path):
     """The innermost command would wait for itself, and learns that only from its environment."""
     store = tmp_path / "store"

@@ -41,7 +41,6 @@ async def in_another_task(method: Any) -> Any:
     return await asyncio.create_task(call())
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_semaphore_limits_the_number_of_holders(world: World) -> None:
     start_replicas(world)
@@ -72,7 +71,6 @@ async def test_a_semaphore_limits_the_number_of_holders(world: World) -> None:
     assert entered > 50
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_abandoning_a_place_in_a_semaphore_does_not_wake_all_waiters(world: World) -> None:
     """Otherwise, each of 1,000 waiters would read the whole queue whenever a holder leaves."""
@@ -88,7 +86,6 @@ async def test_abandoning_a_place_in_a_semaphore_does_not_wake_all_waiters(world
         assert begun.call_count < 200
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_client_without_a_connection_is_not_told_that_the_lock_is_held(
     world: World,
@@ -185,7 +182,6 @@ async def test_the_holder_of_a_lock_notices_that_its_key_was_deleted(world: Worl
         assert not lock.held
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_waiting_for_a_lock_fails_when_all_replicas_are_gone(world: World) -> None:
     start_replicas(world)
@@ -281,7 +277,6 @@ async def test_a_decorated_function_runs_once_at_a_time(world: World) -> None:
             lock(print)  # type: ignore[arg-type]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("permits", [1, 2])
 def test_a_broken_lock_passes_on_and_its_holders_are_cancelled_soon(permits: int) -> None:
     async def scenario(world: World) -> None:
@@ -309,7 +304,6 @@ def test_a_broken_lock_passes_on_and_its_holders_are_cancelled_soon(permits: int
     simulate(scenario, seeds=2)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_losing_a_lock_to_a_blocked_loop_says_why(world: World) -> None:
     start_replicas(world)

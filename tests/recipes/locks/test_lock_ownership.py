@@ -137,7 +137,6 @@ def test_a_record_does_not_keep_its_acquisition_alive() -> None:
     contextvars.Context().run(scenario)
 
 
-@pytest.mark.slow
 @on_a_loop
 async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
     leases, calls = {}, []
@@ -151,7 +150,6 @@ async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
     assert all(own_holds(name, blocks_thread=False) == [it] for name, it in leases.items())
 
 
-@pytest.mark.slow
 def test_the_records_of_released_locks_do_not_accumulate() -> None:
     def scenario() -> int:
         tracemalloc.start()

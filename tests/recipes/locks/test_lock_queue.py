@@ -76,7 +76,6 @@ async def cancel_crowd(client: AsyncClient, size: int, permits: int = 1) -> None
     assert await client.locks() == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("permits", [1, 3])
 @pytest.mark.parametrize("crowd", [serve_crowd, cancel_crowd])
 def test_a_waiter_costs_the_same_in_any_crowd(crowd: Any, permits: int) -> None:
@@ -146,7 +145,6 @@ async def test_a_waiter_that_is_cancelled_before_any_response_leaves_no_key(worl
         assert await other.locks() == []
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_request_for_a_lock_whose_outcome_was_unknown_is_undone(world: World) -> None:
     start_replicas(world)
@@ -162,7 +160,6 @@ async def test_a_request_for_a_lock_whose_outcome_was_unknown_is_undone(world: W
         assert await client.put("next", "") == 4, "the key was created, and then deleted"
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_waiters_keep_their_places_in_an_outage_that_their_leases_outlast(
     world: World,

@@ -19,7 +19,6 @@ from support.simulator import World, simulate
 HOLD_S = 0.02
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_overloaded_lock_still_has_one_holder_after_another(world: World) -> None:
     """At a round trip of 20 ms, the lock serves up to 25 holders a second, and 200 arrive. After
@@ -48,12 +47,6 @@ async def test_an_overloaded_lock_still_has_one_holder_after_another(world: Worl
         assert token < next_token
 
 
-@pytest.mark.slow(
-    "none-True-postgres",
-    "a holder stays-False-postgres",
-    "broken lock-False-postgres",
-    "pause-False-postgres",
-)
 @pytest.mark.parametrize("store", ["one replica", "postgres", "pbft", ETCD_API])
 @pytest.mark.parametrize(
     ("mishap", "acquires"),

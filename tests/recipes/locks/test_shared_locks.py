@@ -258,7 +258,6 @@ CROWDS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("crowd", CROWDS)
 @simulate(seeds=1)
 async def test_a_contender_reads_as_many_keys_in_any_crowd(world: World, crowd: str) -> None:

@@ -255,7 +255,6 @@ def after_searches(*actions: str) -> Batches:
     return [[fill], [[]], [*searches, [Step("lists", action, "b") for action in actions]]]
 
 
-@pytest.mark.slow
 @settings(max_examples=settings().max_examples // 3)  # each example starts a store
 @given(batches())
 @example(one_by_one("lazy", "get", "set", "move to the end", "pop an item", value=True))

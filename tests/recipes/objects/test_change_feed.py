@@ -92,7 +92,6 @@ async def test_each_change_names_the_fields_and_items_that_it_has_changed(site: 
     ]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_stream_that_begins_under_load_misses_and_repeats_nothing(site: Site) -> None:
     async def write(bank: Any) -> None:
@@ -121,7 +120,6 @@ async def test_the_first_state_has_every_call_that_has_returned(site: Site) -> N
     assert await first == ObjectChange(Bank({"a": 1}))
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_slow_reader_gets_the_state_after_a_gap_and_nothing_is_kept(site: Site) -> None:
     site.patch(change_feed, "BUFFER_BYTES_MAX", 2000)

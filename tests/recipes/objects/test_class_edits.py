@@ -308,7 +308,6 @@ def test_values_change_without_the_comparison_of_schemas(
         search()
 
 
-@pytest.mark.slow
 @settings(max_examples=settings().max_examples // 4, phases=[Phase.generate])
 @given(st.data())
 def test_after_a_completed_rollback_a_field_returns_with_another_type_or_default(
@@ -440,7 +439,6 @@ class Forum:
         self._removed.update(slot.first_name for slot in program.removed)
 
 
-@pytest.mark.slow
 @settings(max_examples=settings().max_examples // 4, phases=[Phase.generate])
 @given(st.data())
 def test_no_release_resets_data_and_a_dormant_object_accepts_what_a_busy_one_does(

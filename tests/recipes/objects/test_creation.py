@@ -69,7 +69,6 @@ async def errors_of_check(site: Site, kind: type) -> list[str]:
     ).errors
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("padding", [0, VALUE_BYTES])
 def test_one_creator_wins_although_responses_are_lost(padding: int) -> None:
     told_to_winners = set()

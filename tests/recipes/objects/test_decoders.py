@@ -16,7 +16,6 @@ from quorate.recipes.objects.schema import outcomes
 DECODERS = list(all_targets(Path()))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("decoder", DECODERS)
 def test_a_decoder_raises_only_documented_errors(decoder: str, tmp_path: Path) -> None:
     fuzzer = Fuzzer(all_targets(tmp_path)[decoder], seed=1)

@@ -399,7 +399,6 @@ async def run_side_by_side(fleet: Fleet, edit: Edit, old: ModuleType, new: Modul
     await on_new(fleet.serve)
 
 
-@pytest.mark.slow(except_for=["add a log line-deploy_and_roll_back"])
 @pytest.mark.parametrize("course", [deploy_and_roll_back, run_side_by_side])
 @pytest.mark.parametrize("name", EDITS)
 def test_no_acknowledged_result_changes(

@@ -16,8 +16,6 @@ from support.simulator import simulate
 from support.system.conformance.services import running
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 
 def in_thread(function: object, *args: object) -> Action:
     return partial(asyncio.to_thread, function, *args)

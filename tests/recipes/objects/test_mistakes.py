@@ -15,8 +15,6 @@ from support.recipes.bank import Bank, Counter
 from support.servers.process import Process
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 PROGRAM = """
 import dataclasses, os, time, quorate
 

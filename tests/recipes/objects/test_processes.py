@@ -28,8 +28,6 @@ from support.servers.postgres import Postgres, dump, restore, role_url
 from support.system.conformance.services import running
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 MODULE = f"""
 import os, quorate
 from support.recipes.bank import Bank

@@ -8,8 +8,6 @@ from campaigns.objects.oracle import Subject
 from campaigns.objects.seeded import CONTROLS, STORES, scenario
 from support.simulator import run_seed
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.mark.parametrize("subject", Subject)
 @pytest.mark.parametrize("store", sorted(set(STORES)))

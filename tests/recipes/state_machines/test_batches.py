@@ -23,7 +23,6 @@ from support.system.profiling import CallCounter
 ENTRIES = 40
 
 
-@pytest.mark.slow("postgres-262")
 @pytest.mark.parametrize(("store", "calls_max"), [("replica", 90), ("postgres", 262)])
 def test_an_entry_of_a_batch_takes_few_function_calls(store: str, calls_max: int) -> None:
     async def scenario(world: World) -> float:

@@ -498,7 +498,6 @@ async def test_an_earlier_manifest_does_not_replace_a_later_one(site: Site) -> N
     assert copy_of(bank).follower.manifest == await site.manifest() != first
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_copy_that_lags_reports_that_and_skips_to_a_snapshot(site: Site) -> None:
     class Slow(Counter):
@@ -630,7 +629,6 @@ async def test_closing_a_copy_ends_the_report_of_its_lag(site: Site) -> None:
 # The state in a directory.
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_directory_forgets_the_calls_that_the_store_has_lost(site: Site) -> None:
     other = await site.open()

@@ -67,7 +67,6 @@ async def seconds_until_rejected(call: Any) -> float:
     return asyncio.get_running_loop().time() - began_at
 
 
-@pytest.mark.slow
 @on_site
 async def test_an_object_whose_log_fills_the_store_keeps_serving(site: Site) -> None:
     await site.client.set_limits(quota_bytes=20_000)  # less than the size of a due log
@@ -82,7 +81,6 @@ async def test_an_object_whose_log_fills_the_store_keeps_serving(site: Site) -> 
     assert (await site.manifest()).position.entries > 80
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_machine_whose_log_fills_the_store_keeps_serving(site: Site) -> None:
     await site.client.set_limits(quota_bytes=20_000)
@@ -93,7 +91,6 @@ async def test_a_machine_whose_log_fills_the_store_keeps_serving(site: Site) -> 
     assert (await site.manifest()).position.entries > 80
 
 
-@pytest.mark.slow
 @on_site
 async def test_entries_that_a_snapshot_covers_but_has_left_are_deleted(site: Site) -> None:
     counter = await site.open_machine(Counter())
@@ -112,7 +109,6 @@ async def test_entries_that_a_snapshot_covers_but_has_left_are_deleted(site: Sit
         assert await site.count("log/entries/") == 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_clearing_a_state_that_fills_the_store_frees_the_space(site: Site) -> None:
     book, _ = await filled_by_its_state(site)
@@ -122,7 +118,6 @@ async def test_clearing_a_state_that_fills_the_store_frees_the_space(site: Site)
     await book.call(Book.write, 0, PAGE)
 
 
-@pytest.mark.slow
 @on_site
 async def test_single_deletions_free_the_space_too(site: Site) -> None:
     book, count = await filled_by_its_state(site)
@@ -134,7 +129,6 @@ async def test_single_deletions_free_the_space_too(site: Site) -> None:
     await book.call(Book.write, 0, PAGE)
 
 
-@pytest.mark.slow
 @on_site
 async def test_all_processes_are_rejected_promptly_and_spare_the_reserve(site: Site) -> None:
     await filled_by_its_state(site)
@@ -145,7 +139,6 @@ async def test_all_processes_are_rejected_promptly_and_spare_the_reserve(site: S
     assert await site.count("log/entries/") <= entries + 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_snapshot_that_did_not_fit_is_stored_after_the_quota_is_raised(site: Site) -> None:
     await filled_by_its_state(site)
@@ -155,7 +148,6 @@ async def test_a_snapshot_that_did_not_fit_is_stored_after_the_quota_is_raised(s
     assert (await site.manifest()).size > manifest.size
 
 
-@pytest.mark.slow
 @on_site
 async def test_beside_other_keys_an_object_can_shrink_but_not_grow(site: Site) -> None:
     book = await site.open(Book)
@@ -219,7 +211,6 @@ async def full_shelf(site: Site, name: str) -> Any:
     return shelf
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mapping", "table", "text"])
 @pytest.mark.parametrize("deletions", [[1], [11], [1, 2, 3]], ids=str)
 def test_deleting_any_share_of_any_field_makes_room_for_a_put(

@@ -19,7 +19,6 @@ async def names_with_keys(site: Site) -> list[str]:
     return [listed.log.name async for listed in listed_objects(site.log.core)]
 
 
-@pytest.mark.slow
 @on_site
 async def test_objects_and_machines_are_listed_by_the_beginning_of_their_names(site: Site) -> None:
     client, names = site.client, ["hall", "rooms/1", "rooms/1/a", "rooms/10", "rooms/é"]
@@ -122,7 +121,6 @@ async def test_no_empty_range_is_read_after_the_only_object_below_a_prefix(site:
     assert page.call_count == 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_many_small_objects_are_listed_and_verified_in_a_few_requests(site: Site) -> None:
     """100 objects have 500 keys. The pages have 1, 4, 16, 64, 256 and 1,024 keys, and only the two

@@ -80,7 +80,6 @@ def on_each_store(work: Callable[[Pair, AsyncClient, Any], Awaitable[None]]) -> 
         async with AsyncClient(pair.store.where) as client, client.replicated("bank", Bank) as bank:
             await work(pair, client, bank)
 
-    @pytest.mark.slow("paxos", "pbft")
     @pytest.mark.parametrize("name", PACING_STORES)
     def test(name: str) -> None:
         async def scenario(world: World) -> None:
@@ -94,7 +93,6 @@ def on_each_store(work: Callable[[Pair, AsyncClient, Any], Awaitable[None]]) -> 
     return test
 
 
-@pytest.mark.slow("postgres")
 @on_each_store
 async def test_an_idle_copy_is_woken_rarely_and_lags_by_at_most_the_interval(
     pair: Pair, client: AsyncClient, bank: Any
@@ -110,7 +108,6 @@ async def test_an_idle_copy_is_woken_rarely_and_lags_by_at_most_the_interval(
         assert woken.call_count <= 80 / 5
 
 
-@pytest.mark.slow("postgres")
 @on_each_store
 async def test_no_waiter_waits_for_a_refresh(pair: Pair, client: AsyncClient, bank: Any) -> None:
     await pair.make_lag(bank)
@@ -135,7 +132,6 @@ async def test_no_waiter_waits_for_a_refresh(pair: Pair, client: AsyncClient, ba
     await pair.make_lag(bank)
 
 
-@pytest.mark.slow("postgres")
 @on_each_store
 async def test_an_object_that_has_become_quiet_gets_each_change_at_once(
     pair: Pair, client: AsyncClient, bank: Any
@@ -151,7 +147,6 @@ async def test_an_object_that_has_become_quiet_gets_each_change_at_once(
     requests.assert_not_called()
 
 
-@pytest.mark.slow("postgres")
 @on_each_store
 async def test_a_watch_is_paced_again_on_a_new_connection(
     pair: Pair, client: AsyncClient, bank: Any
@@ -442,7 +437,6 @@ def take_turns(name: str, interval_s: float) -> tuple[float, float, float]:
     return sum(woken) / (writers * calls), max(burst_s) / (writers * calls), max(later_s)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["one replica", "postgres"])
 def test_a_hand_over_wakes_few_writers_and_is_not_delayed(name: str) -> None:
     woken, call_s, later_s = take_turns(name, INTERVAL_S)

@@ -38,7 +38,6 @@ async def covered_entries(site: Site) -> int:
     return (await site.manifest()).position.entries
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_snapshot_is_stored_each_time_that_the_log_has_grown_long(site: Site) -> None:
     allow_entries(site, 3)
@@ -63,7 +62,6 @@ async def test_a_short_log_stays_and_a_reader_stores_no_snapshot(site: Site) -> 
     assert await covered_entries(site) == 0
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_larger_state_is_stored_less_often(site: Site) -> None:
     bank = await site.open()
@@ -77,7 +75,6 @@ async def test_a_larger_state_is_stored_less_often(site: Site) -> None:
         assert (await covered_entries(site) > 2) == is_stored
 
 
-@pytest.mark.slow
 @on_site
 async def test_processes_that_exit_after_one_call_keep_the_log_short(site: Site) -> None:
     allow_entries(site, 3)
@@ -89,7 +86,6 @@ async def test_processes_that_exit_after_one_call_keep_the_log_short(site: Site)
     assert await covered_entries(site) == 8
 
 
-@pytest.mark.slow
 @on_site
 async def test_short_jobs_do_not_lock_out_a_distant_copy(site: Site) -> None:
     allow_entries(site, 1)
@@ -103,7 +99,6 @@ async def test_short_jobs_do_not_lock_out_a_distant_copy(site: Site) -> None:
     assert int(await call) > 100
 
 
-@pytest.mark.slow
 @on_site
 async def test_the_log_stays_short_under_load(site: Site) -> None:
     allow_entries(site, 5)
@@ -116,7 +111,6 @@ async def test_the_log_stays_short_under_load(site: Site) -> None:
     assert await (await site.open_machine(Counter())).read(lambda state: state.total) == 60
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_paused_writer_is_replaced_and_cannot_finish_later(site: Site) -> None:
     one, other = await site.open(), await site.open()
@@ -136,7 +130,6 @@ async def test_a_paused_writer_is_replaced_and_cannot_finish_later(site: Site) -
     assert await (await site.open()).read(balance) == 3
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_snapshot_is_not_finished_after_the_store_has_lost_a_part(site: Site) -> None:
     async def lose_write(_write_part: Any) -> bool:
@@ -259,7 +252,6 @@ async def test_a_snapshot_is_stored_after_the_id_of_the_store_has_changed(site: 
     assert await covered_entries(site) == 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_closing_finishes_a_due_snapshot_but_does_not_wait_for_the_store(site: Site) -> None:
     allow_entries(site, 1)
@@ -276,7 +268,6 @@ async def test_closing_finishes_a_due_snapshot_but_does_not_wait_for_the_store(s
     assert site.world.now - began_at < 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_during_a_snapshot_of_an_object_all_copies_serve_and_only_one_encodes(
     site: Site,
@@ -322,7 +313,6 @@ async def test_no_room_can_be_made_in_an_object_without_a_log(site: Site) -> Non
     assert await site.count("log/entries/") == 0
 
 
-@pytest.mark.slow
 @on_site
 async def test_making_room_waits_for_a_live_writer_and_replaces_a_dead_one(site: Site) -> None:
     bank = await site.open()
@@ -371,7 +361,6 @@ async def test_a_writer_waits_until_its_copy_has_seen_the_snapshot(site: Site) -
     assert follower.manifest.position.entries == 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_no_snapshot_is_written_to_another_store_that_lacks_the_object(site: Site) -> None:
     async def lose_object(append: Any) -> bool:

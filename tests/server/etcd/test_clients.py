@@ -20,8 +20,6 @@ import quorate
 from quorate.store.config.certificates import CA_FILE, Authority
 from support.prerequisites import program
 
-pytestmark = pytest.mark.slow
-
 HANG_S = 600
 TOOZ = "tooz.tests.test_coordination"
 TOOZ_SKIPS = (

@@ -64,7 +64,6 @@ def test_a_client_that_has_vanished_is_noticed(protocol: str) -> None:
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 def test_connections_without_a_login_displace_only_each_other() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()

@@ -15,8 +15,6 @@ from quorate.server.etcd import kv_commands, watch
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.state.transaction import TxnExecution
 
-pytestmark = pytest.mark.slow
-
 SEEDS = range(25)
 
 

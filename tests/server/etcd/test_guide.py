@@ -5,14 +5,11 @@ import re
 import subprocess
 from pathlib import Path
 
-import pytest
-
 import quorate
 from support.meta.source import ROOT
 from support.prerequisites import path_with
 
 
-@pytest.mark.slow
 def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
     guide = (ROOT / "docs/guides/etcd-clients.md").read_text()
     scripts = dict(re.findall(r"^```sh (.*?)\n(.*?)^```", guide, re.M | re.S))

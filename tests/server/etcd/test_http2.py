@@ -37,7 +37,6 @@ def raw_frame(kind: int, stream_id: int, payload: bytes = b"") -> bytes:
     return len(payload).to_bytes(3) + bytes([kind, 0]) + stream_id.to_bytes(4) + payload
 
 
-@pytest.mark.slow
 def test_calls_carry_their_metadata_and_messages_larger_than_any_window() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
@@ -172,7 +171,6 @@ def test_draining_finishes_short_calls_ends_long_ones_and_executes_no_later_ones
     on_simulated_host(test)
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_replica_that_is_stopped_finishes_a_put(etcd: Etcd) -> None:
     server = etcd.servers[etcd.node]
@@ -297,7 +295,6 @@ def test_a_stream_that_is_not_read_waits_without_holding_up_others() -> None:
     on_simulated_host(test)
 
 
-@pytest.mark.slow
 def test_a_client_with_wide_windows_that_never_reads_costs_little_memory() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
@@ -427,7 +424,6 @@ def test_an_attack_ends_its_connection_and_no_other(attack: str) -> None:
     on_simulated_host(test)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("low_limits")
 def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(http2.FrameLimiter, "FRAMES_PER_S", 0)
@@ -443,7 +439,6 @@ def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch)
     on_simulated_host(test)
 
 
-@pytest.mark.slow
 def test_open_streams_are_not_counted_again_for_each_call(monkeypatch: pytest.MonkeyPatch) -> None:
     visits: list[int] = []
     count = H2Connection._open_streams

@@ -66,7 +66,6 @@ def test_responses_and_errors_have_the_form_of_etcds() -> None:
     on_simulated_host(test)
 
 
-@pytest.mark.slow
 def test_a_watch_outlives_its_request_and_ends_with_its_connection() -> None:
     async def test(front: Front) -> None:
         reader, writer = await asyncio.open_connection(*ADDRESS)

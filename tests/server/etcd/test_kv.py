@@ -27,7 +27,6 @@ from support.server.etcd_api import (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leads", [True, False])
 def test_both_kinds_of_clients_see_the_same_revisions(leads: bool) -> None:
     async def body(etcd: Etcd) -> None:
@@ -72,7 +71,6 @@ READS: list[tuple[dict[str, Any], bytes, bool]] = [
 ]
 
 
-@pytest.mark.slow
 @simulated()
 async def test_ranges_are_whole_sorted_and_counted_also_in_transactions(etcd: Etcd) -> None:
     for number, key in enumerate(b"ebdacb"):
@@ -87,7 +85,6 @@ async def test_ranges_are_whole_sorted_and_counted_also_in_transactions(etcd: Et
                 assert all(bool(kv.value) != ("keys_only" in fields) for kv in response.kvs)
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_large_response_is_whole_or_an_error(etcd: Etcd) -> None:
     keys = [b"a", b"b", b"c", b"d"]
@@ -111,7 +108,6 @@ async def test_a_large_response_is_whole_or_an_error(etcd: Etcd) -> None:
         assert (deleted.deleted, [kv.key for kv in deleted.prev_kvs]) == (4, keys)
 
 
-@pytest.mark.slow
 @simulated()
 async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd) -> None:
     keys = [b"a", b"b", b"c", b"d"]
@@ -132,7 +128,6 @@ async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd)
         assert await etcd.keys() == keys
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_write_whose_response_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
     with mock.patch.object(range_reader, "RESPONSE_BYTES_MAX", 10), refused(EtcdError.INCOMPLETE):
@@ -209,7 +204,6 @@ async def attack_a_lock(etcd: Etcd) -> None:
         assert await etcd.keys() == [held.key]
 
 
-@pytest.mark.slow
 def test_the_keys_and_leases_of_locks_cannot_be_changed() -> None:
     run(attack_a_lock)
 

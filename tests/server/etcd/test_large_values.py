@@ -7,8 +7,6 @@ import random
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import pytest
-
 from quorate import AsyncClient, LocalCluster
 from quorate.admin.store_admin import admin_of
 from quorate.store.api.limits import VALUE_BYTES_MAX
@@ -20,8 +18,6 @@ from quorate.store.state.backup_file import read_backup
 from quorate.store.transports.kinds import find_target
 from support.server.etcd_wire import GrpcClient, post, read_response
 from support.waiting import HANG_S
-
-pytestmark = pytest.mark.slow
 
 
 def follower_of(cluster: LocalCluster) -> tuple[str, int]:

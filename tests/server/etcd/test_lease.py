@@ -2,8 +2,6 @@
 
 import asyncio
 
-import pytest
-
 from quorate.store.api import messages
 from quorate.store.etcd import schema
 from quorate.store.etcd.errors import EtcdError
@@ -11,7 +9,6 @@ from quorate.store.etcd.schema import Method
 from support.server.etcd_api import Etcd, refused, simulated
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_lease_lasts_while_it_is_renewed(etcd: Etcd) -> None:
     assert await etcd.grant(0, ID=-7) == -7

@@ -129,7 +129,6 @@ def test_over_tls_both_protocols_name_the_certificate_and_are_counted(
     asyncio.run(main())
 
 
-@pytest.mark.slow
 def test_etcdctl_reaches_a_local_cluster(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, port=0, etcd=True) as cluster:
         (endpoint,) = cluster.etcd_endpoints
@@ -146,7 +145,6 @@ def test_etcdctl_reaches_a_local_cluster(tmp_path: Path) -> None:
     assert re.search(r"code = Unimplemented\b.*/etcdserverpb\.Auth/UserList", done.stderr)
 
 
-@pytest.mark.slow
 def test_a_replica_without_it_loads_none_of_its_code(tmp_path: Path) -> None:
     (file,) = prepare(tmp_path, 1, 0, None, False)
     program = f"""

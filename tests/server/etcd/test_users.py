@@ -28,7 +28,6 @@ async def add_user(etcd: Etcd) -> str:
         return (await client.users.create_token("app")).secret
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leads", [True, False])
 def test_tokens_and_certificates_have_the_permissions_of_their_user(leads: bool) -> None:
     async def body(root: Etcd) -> None:
@@ -77,7 +76,6 @@ def test_a_user_over_its_quota_is_told_so_and_can_delete() -> None:
     run(body, has_users=True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leads", [True, False])
 def test_a_watch_ends_with_its_permission(leads: bool) -> None:
     async def body(root: Etcd) -> None:

@@ -16,7 +16,6 @@ from support.server.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused
 from support.store.state.machines import reloaded
 
 
-@pytest.mark.slow
 @simulated()
 async def test_watches_are_created_filtered_and_cancelled(etcd: Etcd) -> None:
     await etcd.put(b"a", b"1")
@@ -67,7 +66,6 @@ async def test_the_compacted_revision_is_the_first_that_can_be_watched(etcd: Etc
         assert (ended.watch_id, ended.canceled, ended.compact_revision) == (1, True, 3)
 
 
-@pytest.mark.slow
 @simulated(leads=True)
 async def test_progress_follows_the_events_that_it_covers(etcd: Etcd) -> None:
     await etcd.put(b"a")
@@ -94,7 +92,6 @@ async def test_a_large_revision_is_cut_only_on_request(etcd: Etcd) -> None:
             assert [(len(it.events), it.fragment) for it in parts] == [(2, True), (1, False)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "seed"),
     [
@@ -131,7 +128,6 @@ def test_writes_count_once_and_watches_go_on_when_the_leader_is_lost(fault: str,
     run(body, leads=fault == "own", seed=seed)
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_stream_outlasts_a_long_time_without_a_leader(etcd: Etcd) -> None:
     async with etcd.stream() as stream:
@@ -147,7 +143,6 @@ async def test_a_stream_outlasts_a_long_time_without_a_leader(etcd: Etcd) -> Non
         assert [event.kv.key for event in await stream.events(1)] == [b"a"]
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_new_watch_waits_for_a_leader_and_the_others_stay_open(etcd: Etcd) -> None:
     async with etcd.stream() as stream:
@@ -163,7 +158,6 @@ async def test_a_new_watch_waits_for_a_leader_and_the_others_stay_open(etcd: Etc
             assert [event.kv.key for event in await stream.events(1)] == [key]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("failing", [messages.Query, messages.Watch])
 def test_a_new_watch_that_the_leader_rejects_ends_alone(failing: type) -> None:
     async def body(etcd: Etcd) -> None:
@@ -206,7 +200,6 @@ async def test_a_compacted_watch_ends_alone_even_if_no_read_succeeds(etcd: Etcd)
         assert [event.kv.key for event in await stream.events(1)] == [b"b"]
 
 
-@pytest.mark.slow
 @simulated()
 async def test_a_stream_that_requires_a_leader_ends_without_one(etcd: Etcd) -> None:
     strict = etcd.as_caller(requires_leader=True)
@@ -222,7 +215,6 @@ async def test_a_stream_that_requires_a_leader_ends_without_one(etcd: Etcd) -> N
         await etcd.put(b"a")
 
 
-@pytest.mark.slow
 @simulated(leads=True)
 async def test_a_client_that_does_not_read_costs_little_and_misses_nothing(etcd: Etcd) -> None:
     with (

@@ -44,7 +44,6 @@ def test_a_database_that_cannot_be_read_is_reported(tmp_path: Path) -> None:
     assert finding.code is FindingCode.OUTBOXES_UNAVAILABLE
 
 
-@pytest.mark.slow
 def test_the_command_reads_the_given_database(
     tmp_path: Path, capsys: Any, monkeypatch: Any
 ) -> None:

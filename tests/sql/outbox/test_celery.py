@@ -4,8 +4,6 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-import pytest
-
 from quorate.sql import Outbox, create_outbox
 from support.frameworks.processes import Project
 from support.frameworks.servers import write_programs
@@ -13,7 +11,6 @@ from support.meta.source import BLOCK, ROOT
 from support.waiting import wait_until
 
 
-@pytest.mark.slow
 def test_a_message_becomes_a_task_with_the_same_id(tmp_path: Path) -> None:
     write_programs(tmp_path)  # for the folders of the broker
     blocks = BLOCK.findall((ROOT / "docs/guides/outbox.md").read_text())

@@ -17,8 +17,6 @@ from support.simulator import World
 from support.sql.outbox.shop import OUTBOX, Shop, simulate
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 
 async def run_handlers(
     world: World, shop: Shop, durations_s: dict[str, float], **options: int

@@ -37,8 +37,6 @@ from support.sql.outbox.promises import (
 from support.system.patches import patched
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 Fault = tuple[ProcessFault, Step]
 KEYS = ("a", "A", "b", "c", "d")
 SENDERS = 3

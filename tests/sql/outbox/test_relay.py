@@ -75,13 +75,11 @@ async def under_faults(world: World, shop: Shop) -> set[Promise]:
     return broken_promises(sent, effects) | broken_schedules(delayed, 500, calls)
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 def test_the_promises_hold_under_faults_of_relays_and_store(seeds: Any) -> None:
     for seed in range(seeds(3)):
         assert simulate(under_faults, seed) == set(), seed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in MUTANTS if name != "no-lock-on-keys"])
 def test_seeds_detect_a_missing_guard(name: str) -> None:
     """SQLite has one writer at a time, so test_outbox.py has the mutant without the lock."""
@@ -89,7 +87,6 @@ def test_seeds_detect_a_missing_guard(name: str) -> None:
         assert any(MUTANTS[name].breaks in simulate(under_faults, seed) for seed in range(5))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mend", "then"), [(OUTBOX.retry, ["bad", "next"]), (OUTBOX.discard, ["next"])]
 )
@@ -133,7 +130,6 @@ def test_a_failing_message_backs_off_dies_and_holds_back_only_its_key(
     simulate(scenario)
 
 
-@pytest.mark.slow
 def test_the_status_shows_a_message_on_which_the_function_hangs() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         async def hang(_: OutboxMessage) -> None:
@@ -160,14 +156,12 @@ async def count_dead_after_takeover(_: World, shop: Shop) -> int:
     return len(OUTBOX.dead(shop.database))
 
 
-@pytest.mark.slow
 def test_a_former_relay_cannot_abandon_a_message() -> None:
     assert simulate(count_dead_after_takeover) == 0
     with mock.patch.object(Relay, "_fence", always):
         assert simulate(count_dead_after_takeover) == 1
 
 
-@pytest.mark.slow
 def test_keys_are_delivered_concurrently_and_each_in_order() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         running, peaks, delivered = set(), [], []
@@ -193,7 +187,6 @@ def test_keys_are_delivered_concurrently_and_each_in_order() -> None:
     simulate(scenario)
 
 
-@pytest.mark.slow
 def test_a_relay_that_stops_gracefully_leaves_no_reservation_and_no_duplicate() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         delivered = []

@@ -579,7 +579,6 @@ async def test_each_result_counts_once_whichever_transaction_is_interrupted(
     await asyncio.wait_for(relay, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("call_s", "limit_s"), [(0, 1), (2, RECONNECT_S), (250, 249)])
 @in_virtual_time
 async def test_a_relay_that_cannot_reconnect_makes_way_in_the_end(
@@ -681,7 +680,6 @@ async def test_a_later_failure_has_a_traceback_if_it_is_news(site: Site, state: 
     assert isinstance(handle.mock_calls[0].args[0].exc_info[1], OSError)
 
 
-@pytest.mark.slow
 @in_virtual_time
 async def test_a_large_backlog_is_counted_only_as_it_shrinks(site: Site) -> None:
     for payload in [-1] + [1] * 5 + [0] * 200:
@@ -694,7 +692,6 @@ async def test_a_large_backlog_is_counted_only_as_it_shrinks(site: Site) -> None
     assert site.published[-1] == OutboxStatus(OUTBOX.name, dead=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"at": PAST}], ids=["immediate", "scheduled"])
 @in_virtual_time
 async def test_a_distant_database_gets_batches(site: Site, options: dict[str, Any]) -> None:

@@ -54,7 +54,6 @@ def test_a_handler_gives_up_or_waits_and_holds_back_only_its_key() -> None:
     simulate(scenario)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", ["tenant", None])
 def test_a_requested_wait_does_not_count_towards_the_age_of_the_backlog(key: str | None) -> None:
     """The alert for late messages reads this age. The receiver asks for 40 s, the relay is replaced

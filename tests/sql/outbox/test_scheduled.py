@@ -61,7 +61,6 @@ def enqueue(connection: Any, origin: str = "") -> list[Any]:
     return [message.payload for message in due]
 
 
-@pytest.mark.slow
 def test_a_message_waits_for_its_time_and_delays_no_other() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         (inbox := Inbox()).relay(shop)
@@ -97,7 +96,6 @@ def test_the_age_of_the_backlog_counts_from_the_scheduled_time() -> None:
         assert sql.run(MessageTable(sql, OUTBOX.name).status()).oldest == 1500.001
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("catch_up", "missed"), [(1, [50]), (3, [30, 40, 50])])
 def test_the_latest_missed_times_are_delivered(catch_up: int, missed: list[int]) -> None:
     async def scenario(_: World, shop: Shop) -> None:
@@ -262,7 +260,6 @@ def test_the_time_of_a_repeating_message_is_in_its_zone() -> None:
     simulate(scenario)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_replaced", [False, True])
 def test_a_change_during_a_failing_delivery(is_replaced: bool) -> None:
     """The retry of a time survives a replacement, but not a cancellation."""
@@ -290,7 +287,6 @@ def test_a_change_during_a_failing_delivery(is_replaced: bool) -> None:
     simulate(scenario)
 
 
-@pytest.mark.slow
 def test_a_reserved_message_behind_a_slow_one_can_still_be_cancelled() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         calls = []
@@ -466,7 +462,6 @@ def test_mistakes_are_explained() -> None:
                 OUTBOX.send(database, {}, **options)
 
 
-@pytest.mark.slow
 def test_the_work_of_a_delivery_does_not_grow_with_the_outbox() -> None:
     def steps(count: int) -> int:
         """Count the instructions of SQLite's virtual machine."""

@@ -13,7 +13,6 @@ pytestmark = pytest.mark.external
 EXAMPLE = ROOT / "examples" / "bank"
 
 
-@pytest.mark.slow
 def test_two_phase_commit_blocks_and_ours_goes_on(postgres: Database, mariadb: Database) -> None:
     command = [sys.executable, EXAMPLE / "bank.py", postgres.url(), mariadb.url()]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=300, check=False)

@@ -252,7 +252,6 @@ def test_an_unacknowledged_decision_is_read_back(
     assert accounts.moved() == (1, 1)
 
 
-@pytest.mark.slow
 def test_a_store_that_is_silent_at_the_decision_leaves_it_in_doubt(
     accounts: Accounts, store: quorate.LocalCluster
 ) -> None:
@@ -272,7 +271,6 @@ def test_a_store_that_is_silent_at_the_decision_leaves_it_in_doubt(
     assert accounts.moved() == expected[survivor.outcome(doubt.value.id)]
 
 
-@pytest.mark.slow
 def test_a_branch_that_was_rolled_back_by_hand_is_reported(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
@@ -307,7 +305,6 @@ def test_serializable_transactions_do_not_collide_on_commit_markers(
     assert accounts.moved() == (6, 6)
 
 
-@pytest.mark.slow
 def test_a_deadlock_across_databases_ends_by_a_timeout_and_is_retried(accounts: Accounts) -> None:
     coordinator = accounts.coordinator(lock_timeout=0.5)
     calls = []

@@ -16,8 +16,6 @@ from campaigns.two_phase.transfers import Style
 from support.servers.mariadb import MariaDB
 from support.servers.mysql import MySQL
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(
     scope="module",

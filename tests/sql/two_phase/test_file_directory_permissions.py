@@ -86,7 +86,6 @@ def test_a_branch_cannot_name_another_directory(directory: FileDirectory, tmp_pa
     assert (tmp_path / "outside").exists()
 
 
-@pytest.mark.slow
 def test_the_deepest_name_commits_and_rolls_back(directory: FileDirectory) -> None:
     name = "a/" * (file_directory.PARTS_MAX - 1) + "b"
     with mock.patch.object(os, "fsync"):

@@ -30,7 +30,6 @@ def pay(accounts: Accounts, coordinator: Coordinator) -> Any:
     return pay
 
 
-@pytest.mark.slow
 def test_only_a_retry_is_skipped(accounts: Accounts, coordinator: Coordinator, pay: Any) -> None:
     """The refund looks the key up in MariaDB, and hides the error within its block."""
 

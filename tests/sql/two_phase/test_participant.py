@@ -231,7 +231,6 @@ def test_a_participant_stays_prepared_while_the_outcome_is_unknown(create: Creat
     assert (coordinator.resolve(doubt.value.id), ledger.committed) == (Outcome.COMMITTED, [7])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_callers_are_told_the_truth_whichever_calls_fail(create: Create, seed: int) -> None:
     chance = random.Random(seed)
@@ -413,7 +412,6 @@ def test_a_cancelled_commit_is_unknown_until_it_has_ended(create: Create) -> Non
     assert ledger.committed == [7]
 
 
-@pytest.mark.slow
 def test_an_operator_sees_and_resolves_a_participant_in_doubt(
     create: Create, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -448,7 +446,6 @@ def test_a_repeated_key_does_not_commit_a_participant_again(
     assert (tx.repeated, ledger.committed) == (True, [7])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "style", "expected"),
     [

@@ -139,7 +139,6 @@ def test_the_background_forgets_counters_and_keys(
     wait_until(lambda: accounts.postgres.sql("SELECT count(*) FROM quorate_keys") == [(1,)])
 
 
-@pytest.mark.slow
 def test_a_long_recovery_delay_does_not_let_the_reports_grow_old(
     accounts: Accounts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -153,7 +152,6 @@ def test_a_long_recovery_delay_does_not_let_the_reports_grow_old(
             accounts.client.delete(item.key)
 
 
-@pytest.mark.slow
 def test_branches_of_other_programs_and_other_stores_are_left_alone(
     accounts: Accounts, other_store: quorate.Client, postgres: Database
 ) -> None:

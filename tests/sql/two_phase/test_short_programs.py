@@ -8,8 +8,6 @@ import pytest
 
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 UPLOAD = f"""
 import os, sys
 import quorate

@@ -18,7 +18,6 @@ def violated(spec: Spec, *, keep_going: bool = False) -> set[str]:
     return {each.name for each in verdicts if each.verdict is Status.VIOLATED}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [
@@ -42,14 +41,12 @@ def test_the_protocol_is_safe_and_live(settings: dict[str, int]) -> None:
     assert set(verdicts.values()) == {Status.HOLDS}
 
 
-@pytest.mark.slow
 def test_callers_with_one_key_are_told_the_truth() -> None:
     result = check_spec(IdempotencyKeys())
     assert result.stop_reason is None
     assert {each.verdict for each in result.verdicts} == {Status.HOLDS}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.__name__)
 def test_each_guard_is_needed(mutant: type[Spec]) -> None:
     assert broken_property(mutant) in violated(mutant())

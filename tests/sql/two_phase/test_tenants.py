@@ -58,7 +58,6 @@ def half_committed(tenants: dict[str, str]) -> tuple[str, list[Ledger]]:
     return tx.id, ledgers
 
 
-@pytest.mark.slow
 def test_a_tenant_cannot_split_the_committed_transaction_of_another(
     tenants: dict[str, str], half_committed: tuple[str, list[Ledger]]
 ) -> None:

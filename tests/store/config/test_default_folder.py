@@ -133,7 +133,6 @@ LAUNCHES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("launch", LAUNCHES)
 def test_each_launcher_gets_the_store_of_the_project_or_an_error(root: Path, launch: str) -> None:
     """Each row is a real process. A terminal is a pseudo-terminal, and a container has DYNO."""
@@ -294,7 +293,6 @@ def test_a_named_store_and_that_of_django_are_created_anywhere(
     assert default_folder.default_folder() == str(root / "site/.quorate")
 
 
-@pytest.mark.slow
 def test_commands_and_programs_in_a_subdirectory_share_the_store_of_the_project(
     root: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -439,7 +437,6 @@ def test_the_first_visit_with_a_name_that_pytest_cuts(attempt, tmp_path, monkeyp
 """
 
 
-@pytest.mark.slow
 def test_pytest_leaves_the_real_default_store_alone(root: Path) -> None:
     """The tests use no fixture, and write at import, in a test and in a child process.
 
@@ -457,7 +454,6 @@ def test_pytest_leaves_the_real_default_store_alone(root: Path) -> None:
     assert not list(root.glob("home/quorate-*"))
 
 
-@pytest.mark.slow
 def test_a_restore_without_a_destination_creates_only_the_store_that_programs_would_use(
     root: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -23,7 +23,6 @@ def published(directory: Path) -> set[str]:
     return {Path(file.path).name for file in files} - {".gitignore"}
 
 
-@pytest.mark.slow
 def test_a_new_store_is_not_published(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

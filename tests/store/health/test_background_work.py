@@ -112,7 +112,6 @@ async def test_a_worker_is_not_ready_before_it_has_registered(world: World) -> N
     assert client.health().problems == ()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_inactive_version_and_a_paused_job_are_warnings(world: World) -> None:
     start_service(world, ["n1"])
@@ -132,7 +131,6 @@ async def test_an_inactive_version_and_a_paused_job_are_warnings(world: World) -
         await without_problems(old)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_failing_singleton_is_an_error_until_it_keeps_running(world: World) -> None:
     start_service(world, ["n1"])
@@ -152,7 +150,6 @@ async def test_a_failing_singleton_is_an_error_until_it_keeps_running(world: Wor
         await without_problems(client)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_failed_and_overdue_runs_are_warnings_until_a_run_succeeds(world: World) -> None:
     start_service(world, ["n1"])
@@ -262,7 +259,6 @@ async def test_a_singleton_that_cannot_write_names_the_full_store(world: World) 
         assert "writer" in (await problem_of(client, HealthReason.STORE_FULL)).subject
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_jobs_that_were_denied_stay_unhealthy_and_leave_a_last_heartbeat(
     world: World,
@@ -278,7 +274,6 @@ async def test_jobs_that_were_denied_stay_unhealthy_and_leave_a_last_heartbeat(
     assert file().mock_calls[-1] == mock.call.write(client.health(), has_stopped=True)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_relay_reports_a_slow_handler_and_failing_and_dead_messages(world: World) -> None:
     start_service(world, ["n1"])

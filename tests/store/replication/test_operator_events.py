@@ -3,8 +3,6 @@
 import asyncio
 from unittest import mock
 
-import pytest
-
 from quorate import AsyncClient
 from quorate.store.api.status_report import EventKind
 from quorate.store.replication import log_compaction
@@ -44,7 +42,6 @@ async def test_a_flood_of_one_kind_is_counted_and_hides_no_other(world: World) -
     assert events.recent()[-1].text == "later (1 more since the last one)"
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_each_replica_tells_of_the_election_after_a_leader_is_paused(world: World) -> None:
     start_service(world, NAMES)
@@ -65,7 +62,6 @@ async def test_each_replica_tells_of_the_election_after_a_leader_is_paused(world
         assert members[-1] == "the members are n1 (voter), n2 (voter), n3 (voter)"
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_snapshots_and_slow_disks_are_told_of(world: World) -> None:
     with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 2_000):

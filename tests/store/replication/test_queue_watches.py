@@ -138,7 +138,6 @@ async def hand_over(client: AsyncClient) -> None:
     await second.release()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_hand_over_needs_a_read_index_only_at_a_leader_that_lags(world: World) -> None:
     """Without one, a new leader that has not applied the waiter's write would report it as gone."""

@@ -78,7 +78,6 @@ def test_without_a_snapshot_the_store_is_empty(tmp_path: Path) -> None:
     assert on_disk(tmp_path) == encoded(StateMachine())
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_chunks")
 def test_a_snapshot_is_the_store_as_it_was_when_saving_began(tmp_path: Path) -> None:
     store = store_at(1)
@@ -233,7 +232,6 @@ def test_a_replica_whose_directory_was_moved_leaves_its_successor_alone(tmp_path
     assert [*data.iterdir()] == there
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("small_chunks")
 def test_a_damaged_snapshot_is_rejected_wherever_it_is_damaged(tmp_path: Path) -> None:
     saved(tmp_path, 1)

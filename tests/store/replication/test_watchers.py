@@ -362,7 +362,6 @@ def watch_idly(client: Client, number: int, since: int = 0) -> None:
 
 
 @pytest.mark.usefixtures("no_time_limits")
-@pytest.mark.slow
 @in_loop
 async def test_the_work_for_a_write_does_not_grow_with_idle_watches() -> None:
     calls = []
@@ -378,7 +377,6 @@ async def test_the_work_for_a_write_does_not_grow_with_idle_watches() -> None:
     assert calls[1] <= calls[0] * 1.01
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("no_time_limits")
 @in_loop
 async def test_watches_that_resume_together_do_not_each_scan_the_history() -> None:

@@ -34,7 +34,6 @@ def test_a_backup_is_one_file_that_only_its_owner_can_read(
     assert "is intact, and has 1 key, as of revision 1 (orders, " in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_every_truncation_extension_and_flipped_bit_is_rejected(file: Path) -> None:
     whole = file.read_bytes()
     cut = [whole[:length] for length in range(len(whole))]

@@ -185,7 +185,6 @@ async def write_under_pbft(world: World) -> None:
         await asyncio.sleep(1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", [write_under_paxos, write_under_pbft])
 def test_a_violation_fails_a_simulation(scenario: Any) -> None:
     put = Keyspace.put

@@ -216,7 +216,6 @@ def test_a_user_who_is_created_again_cannot_repeat_a_write() -> None:
     assert store.send("alice", 1, 1, *batch) is Code.SESSION_EXPIRED
 
 
-@pytest.mark.slow
 def test_no_part_of_a_snapshot_outgrows_a_frame() -> None:
     store = Store()
     prefixes = tuple(b"%d" % number * 1_000 for number in range(100, 200))

@@ -89,7 +89,6 @@ def test_cancellation_and_a_late_result_pass_through_the_translation() -> None:
     asyncio.run(main())
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_role_can_be_limited_to_a_namespace(world: World) -> None:
     async with start_secured(world) as root:

@@ -43,7 +43,6 @@ async def test_a_watch_fails_when_replicas_stop_responding(world: World) -> None
             await anext(client.watch())
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_watch_that_got_no_response_can_be_continued(world: World) -> None:
     async with AsyncClient(ENDPOINTS) as client:
@@ -59,7 +58,6 @@ async def test_a_watch_that_got_no_response_can_be_continued(world: World) -> No
         assert (await anext(changes)).events[0].key == b"a"
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_watch_continues_after_a_wait_timed_out(world: World) -> None:
     start_replicas(world)
@@ -121,7 +119,6 @@ async def test_a_watch_of_a_range_tells_what_each_event_replaced(world: World) -
         ]
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_quiet_watch_in_a_busy_store_outlives_its_leader(world: World) -> None:
     with mock.patch.object(history, "HISTORY_MAX", 50):

@@ -41,7 +41,6 @@ MATRIX = [
 ]
 
 
-@pytest.mark.slow(except_for=["folder-calm", "paxos-kill"])
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
@@ -50,7 +49,6 @@ def test_the_recipes_keep_their_promises(
         run_suite(backend, fault, tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["folder", "paxos", "pbft", "postgres", "etcd"])
 def test_an_atomic_function_checks_a_large_range_or_is_rejected(name: str, tmp_path: Path) -> None:
     with running(name, tmp_path / "service") as backend:

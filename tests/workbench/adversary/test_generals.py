@@ -37,7 +37,6 @@ def promised(world: World, *names: str) -> World:
 # G1: an equivocating commander, who may send nothing to some.
 
 
-@pytest.mark.slow
 def test_g1_an_equivocating_commander_changes_nothing() -> None:
     assert set(verdicts(check(generals(traitors="p1"))).values()) == {"holds"}
 
@@ -169,8 +168,8 @@ def tally(
         (4, 1, 16, 4),
         (5, 1, 64, 18),
         (4, 2, 64, 10),
-        pytest.param(6, 1, 256, 84, marks=pytest.mark.slow),
-        pytest.param(7, 1, 1024, 300, marks=pytest.mark.slow),
+        (6, 1, 256, 84),
+        (7, 1, 1024, 300),
     ],
 )
 def test_g5_a_commander_and_a_lieutenant_who_collude_divide_the_others(
@@ -183,7 +182,6 @@ def test_g5_a_commander_and_a_lieutenant_who_collude_divide_the_others(
 
 
 @pytest.mark.nightly("7")
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [6, 7])
 def test_two_lying_lieutenants_cannot_make_others_disobey(count: int) -> None:
     """Lemma 1: OM(m) obeys a loyal commander against k traitors if n > 2k + m."""
@@ -199,7 +197,6 @@ def test_lemma_1_is_sharp() -> None:
 
 
 @pytest.mark.nightly("traitors1")
-@pytest.mark.slow
 @pytest.mark.parametrize("traitors", [("p1", "p2"), ("p2", "p3")])
 def test_seven_generals_withstand_two_traitors_in_three_rounds(traitors: tuple[str, ...]) -> None:
     """Some of the 2**30 and 2**40 ways to lie: random ones, and those with equal lies to all."""

@@ -82,13 +82,11 @@ def failures(task: Task, seeds: Iterable[int], judged: str | None = None) -> lis
         "C2 MACs that only some can verify (corruptor=c1)",
     ]
 )
-@pytest.mark.slow
 @pytest.mark.parametrize(("row", "adversaries"), ROWS, ids=[f"{r} ({a})" for r, a in ROWS])
 def test_correct_replicas_agree_and_make_progress(row: str, adversaries: str) -> None:
     assert failures(attack(adversaries), range(EACH)) == []
 
 
-@pytest.mark.slow
 def test_v8_f_successive_faulty_primaries() -> None:
     assert failures(attack("silent=r1 twins=r2", nodes=7), range(3)) == []
 
@@ -111,7 +109,6 @@ def split(*traitors: str) -> World:
     return msgspec.structs.replace(with_byzantine_primary(), byzantine=byzantine)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["replica agreement", "one order", "true results"])
 def test_f_plus_1_traitors_break_every_safety_property(judged: str) -> None:
     """The negative control: a suite that cannot fail would prove nothing."""
@@ -135,7 +132,6 @@ def drawn(seed: int) -> Task:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_random_traitors_do_no_harm(seeds: Callable[[int], int]) -> None:
     bad = [command for seed in range(seeds(50)) for command in failures(drawn(seed), [seed])]
     assert bad == []

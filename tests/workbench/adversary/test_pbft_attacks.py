@@ -68,7 +68,6 @@ def without(kind: type[Replica], world: World, *names: NodeId) -> World:
 # Clients.
 
 
-@pytest.mark.slow
 def test_c2_a_request_that_only_the_primary_can_verify_costs_one_view() -> None:
     """The former primary may then wait for the request in vain, and leave the view alone."""
     operation = Operation("c1", 1, b"x")
@@ -106,7 +105,6 @@ class Unfair(Replica):
             super().on_request(ctx, src, m)
 
 
-@pytest.mark.slow
 def test_p3_a_primary_that_is_unfair_to_one_client_is_replaced() -> None:
     assert broken(without(Unfair, build_world("pbft"), "r1"), range(6)) == set()
 
@@ -140,7 +138,6 @@ class Inventive(Replica):
         super().pre_prepare(ctx, seq, batch, stamp)
 
 
-@pytest.mark.slow
 def test_p7_a_primary_cannot_add_its_own_requests() -> None:
     mine = Authenticated("r1", Operation("clock", 1, b"noon"), NODES)
     refused = (Ignore("not from the clients that it names"),)
@@ -151,7 +148,6 @@ def test_p7_a_primary_cannot_add_its_own_requests() -> None:
 # Votes.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("liar", [None, "c1", "r1"])
 def test_b1_two_signed_votes_for_one_number_are_evidence(
     liar: NodeId | None,
@@ -225,7 +221,6 @@ def signed(op: bytes) -> Signed[Operation]:
     return Signed("c1", Operation("c1", 1, op))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [4, 7])
 def test_n4_f_colluders_do_no_harm_and_one_more_does(nodes: int) -> None:
     f = (nodes - 1) // 3
@@ -248,7 +243,6 @@ def vouching(*traitors: NodeId) -> World:
     return msgspec.structs.replace(build_world("pbft"), byzantine=dict.fromkeys(traitors, lies))
 
 
-@pytest.mark.slow
 def test_k1_f_replicas_cannot_vouch_for_a_state_but_f_plus_1_can() -> None:
     assert broken(vouching("r4"), range(8)) == set()
     judged = ("exactly once", "one order", "true results", "replica agreement")
@@ -309,7 +303,6 @@ def test_v10_twins_of_f_replicas_are_harmless_but_not_of_f_plus_1(
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_n5_f_selfish_replicas_do_no_harm() -> None:
     def stopped(*selfish: NodeId) -> set[str | None]:
         task = Task(protocol="pbft", adversaries=tuple((name, "selfish") for name in selfish))

@@ -50,7 +50,6 @@ def test_one_traitor_does_no_harm_during_a_view_change(
 
 
 @pytest.mark.nightly("r2,r3")
-@pytest.mark.slow
 @pytest.mark.parametrize("traitors", ["r1,r2", "r2,r3"])
 def test_two_traitors_do_harm_during_a_view_change(traitors: str) -> None:
     result = check(world(traitors))
@@ -74,7 +73,6 @@ def is_plot(to: NodeId, m: Message) -> bool:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @pytest.mark.parametrize("lacking", [None, IgnoresVotes, NewViewSkipsConditionA1])
 def test_the_rules_for_a_new_view_defeat_a_conspiracy(
     lacking: type[Replica] | None,
@@ -100,7 +98,6 @@ def stand(node: NodeId, output: type[Output], digest: bytes, other: NodeId) -> P
     return sometimes(f"{node} {output.__name__} {digest.hex()} before {other}", holds)
 
 
-@pytest.mark.slow
 def test_sparing_replicas_behave_like_real_ones() -> None:
     """In view 0, the replicas of these worlds can do the same as the real ones."""
     nodes, outputs = ("r2", "r3", "r4"), (Prepared, Committed)

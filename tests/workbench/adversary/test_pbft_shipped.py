@@ -43,7 +43,6 @@ def attack(adversaries: str, **settings: object) -> Task:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ATTACKS)
 def test_a_faulty_primary_does_no_harm(strategy: str) -> None:
     seed = ATTACKS.index(strategy)
@@ -56,7 +55,6 @@ def test_clocks_that_are_seconds_apart_are_within_the_default_bounds() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "adversaries",
     sorted(
@@ -81,7 +79,6 @@ def with_mutant(world: World, mutant: type[Replica]) -> World:
     return swapped(world, type(role)(mutant.__name__, (role, mutant), {}))
 
 
-@pytest.mark.slow
 def test_seeds_find_a_mutant_in_the_shipped_configuration() -> None:
     """The negative control: the world's properties can fail."""
     world = with_mutant(build_world("pbft", "shipped"), IgnoresVotes)
@@ -99,7 +96,6 @@ def test_no_primary_can_make_others_disagree_in_its_view() -> None:
     pin("the shipped configuration, reduced", result, **pinned)
 
 
-@pytest.mark.slow
 def test_the_checker_finds_a_mutant_in_the_shipped_configuration() -> None:
     world = with_mutant(build_world("pbft", "shipped_small"), CountsVotesForAnyDigest)
     violation = check(replace(world, properties=world.properties[:1]), reduce=True).violation

@@ -126,7 +126,6 @@ def test_strategies_work_with_every_protocol(protocol: str) -> None:
     assert len(armed_all.processes) == len(world.processes)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_a_process_may_be_armed_like_a_role(name: str) -> None:
     world = with_adversaries(build_world("paxos", "colocated"), [("n1", name)])
@@ -160,7 +159,6 @@ def test_a_silent_node_receives_and_sends_nothing() -> None:
     assert [type(effect) for effect in effects] == [Persist]
 
 
-@pytest.mark.slow
 def test_one_silent_acceptor_of_three_does_no_harm_and_two_stop_paxos() -> None:
     def broken(*nodes: str) -> set[str | None]:
         silent = tuple((node, "silent") for node in nodes)
@@ -232,7 +230,6 @@ def test_a_node_with_another_role_owes_nothing() -> None:
         assert sends(effects) == [Send("d", Order("got it"))]
 
 
-@pytest.mark.slow
 def test_debts_must_be_forgiven_where_messages_are_lost(monkeypatch: pytest.MonkeyPatch) -> None:
     def broken() -> set[str | None]:
         accounts = tuple((f"r{i}", "reciprocal") for i in range(1, 5))
@@ -309,7 +306,6 @@ def test_an_equivocator_does_not_change_ballots_and_names() -> None:
     assert (send.msg.vote.ballot, send.msg.vote.value) == (ballot, "v'")
 
 
-@pytest.mark.slow
 def test_one_equivocating_proposer_breaks_paxos() -> None:
     def broken(adversaries: tuple[tuple[str, str], ...]) -> set[str | None]:
         task = Task(protocol="paxos", adversaries=adversaries)

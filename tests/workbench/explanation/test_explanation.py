@@ -105,7 +105,6 @@ def test_a_property_of_an_observer_names_the_outputs_that_the_observer_saw() -> 
     assert [text.split()[-1] for text in texts(why)] == ["Used(2a)", "Used(3a)"]
 
 
-@pytest.mark.slow
 def test_a_property_of_the_end_names_the_node_that_is_stuck() -> None:
     def all_decide(state: GlobalState) -> bool:
         deciders = {node for node, _ in state.outputs(Decided)}
@@ -132,7 +131,6 @@ def test_an_undocumented_property_is_stated_by_its_source() -> None:
     assert statement_of(prop).endswith(": len(state.emitted) < 2")
 
 
-@pytest.mark.slow
 def test_each_property_of_the_catalogue_has_a_sentence() -> None:
     worlds = [build_world(protocol.name) for protocol in all_protocols()]
     properties = [prop for world in worlds for prop in world.properties]
@@ -140,7 +138,6 @@ def test_each_property_of_the_catalogue_has_a_sentence() -> None:
     assert [prop.name for prop in unique.values() if not documentation_of(prop)] == []
 
 
-@pytest.mark.slow
 def test_a_mutant_is_compared_with_the_original_in_source_and_in_the_run() -> None:
     diagram = explained_diagram(counterexample("forgets_vote"))
     why = diagram.explanation
@@ -151,7 +148,6 @@ def test_a_mutant_is_compared_with_the_original_in_source_and_in_the_run() -> No
     assert [(line[0], "Stable" in line) for line in changed] == [("-", True), ("+", False)]
 
 
-@pytest.mark.slow
 def test_a_mutant_that_calls_the_original_method_removes_none_of_its_lines() -> None:
     why = explained_diagram(counterexample("takes_first_vote")).explanation
     assert why is not None
@@ -178,7 +174,6 @@ def test_marked_steps_are_drawn_even_if_the_middle_of_the_diagram_is_omitted() -
     assert max(map(len, explanation_text(diagram, 60).splitlines())) <= 60
 
 
-@pytest.mark.slow
 def test_the_playground_gives_the_same_explanation_as_the_terminal() -> None:
     trace = counterexample("forgets_vote")
     page = Playground().respond(Request(run=run_of(trace)))

@@ -98,7 +98,6 @@ def test_the_labs_are_in_the_order_of_the_lecture() -> None:
     assert places == sorted(places)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Path) -> None:
     lab = find_lab(name)
@@ -112,7 +111,6 @@ def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Pat
     assert [prop.name for prop in distinct.values() if not documentation_of(prop)] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_property_is_explained_in_words(name: str, tmp_path: Path) -> None:
     """Without documentation, a failure would show the source of the lab's predicate."""
@@ -123,7 +121,6 @@ def test_every_property_is_explained_in_words(name: str, tmp_path: Path) -> None
     assert [prop.name for prop in judged if not documentation_of(prop)] == []
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.parametrize("name", NAMES)
 def test_the_skeleton_fails_the_first_stage(name: str, tmp_path: Path) -> None:
     grade = shortened(find_lab(name).stages[0]).grade(skeleton(tmp_path, name))
@@ -138,14 +135,12 @@ def test_doing_nothing_earns_no_stage(stage: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.nightly("failure_detector", "replicated_store")
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_catalogue_passes_a_short_form(name: str, tmp_path: Path) -> None:
     stages = tuple(map(shortened, find_lab(name).stages))
     assert failures(stages, write_solution(tmp_path, name)) == {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("design", SECOND_DESIGNS, ids=lambda design: design.name)
 def test_a_second_design_passes_without_faults(design: Module) -> None:
     """`make nightly PART=labs` grades these designs in full, and all their mutants."""
@@ -158,7 +153,6 @@ def test_each_lab_has_walks_two_designs_and_a_shortcut() -> None:
         assert {each.lab for each in solutions} == set(NAMES)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SHORTCUTS)
 def test_a_solution_that_avoids_the_task_fails(name: str, tmp_path: Path) -> None:
     file = tmp_path / SOLUTION
@@ -169,7 +163,6 @@ def test_a_solution_that_avoids_the_task_fails(name: str, tmp_path: Path) -> Non
     assert f"**{grade.violated}**" in find_lab(SHORTCUTS[name].lab).handout
 
 
-@pytest.mark.slow
 def test_walks_fail_a_paxos_whose_acceptors_forget_their_promises(tmp_path: Path) -> None:
     grade = stage_of("paxos", "walks").grade(write_solution(tmp_path, "paxos", "forgets_promise"))
     assert grade.violated == "agreement"
@@ -177,7 +170,6 @@ def test_walks_fail_a_paxos_whose_acceptors_forget_their_promises(tmp_path: Path
     assert grade.trace.header.executor == "walk"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "stage"),
     [
@@ -200,7 +192,6 @@ def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> No
     assert (grade.mark, grade.violated) == (Mark.FAILED, MUTANTS[mutant].breaks)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("module", "place", "guard", "walk", "violated"),
     [
@@ -232,7 +223,6 @@ def test_crashes_meet_long_leases(stage: str) -> None:
     assert all({**settings, "long_terms": True} in cases for settings in cases)
 
 
-@pytest.mark.slow
 def test_the_cases_of_a_stage_take_different_walks(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -248,7 +238,6 @@ def test_the_cases_of_a_stage_take_different_walks(
     assert walks[0].steps != walks[1].steps
 
 
-@pytest.mark.slow
 def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Path) -> None:
     file = write_solution(tmp_path, "two_phase_commit")
     stage = stage_of("two_phase_commit", "model-check")
@@ -256,7 +245,6 @@ def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Pat
     assert msgspec.structs.replace(stage, states_max=10).grade(file).mark is Mark.CUT_SHORT
 
 
-@pytest.mark.slow
 def test_a_search_of_infinitely_many_states_is_cut_short(tmp_path: Path) -> None:
     endless = Exhaustive(name="all", summary="", states_max=1_234)  # ballots keep growing
     grade = endless.grade(write_solution(tmp_path, "paxos"))
@@ -293,7 +281,6 @@ def test_a_grade_names_what_limited_its_search(
     assert named in grade.detail
 
 
-@pytest.mark.slow
 def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:
     """The proposer decides after its third timeout, but the checker allows only one."""
     timers = (PROPOSES, "ctx.set_timer('.', 1)")
@@ -320,14 +307,12 @@ def test_an_acceptor_may_end_a_lease_with_a_timer(
     assert violated or not result.stop_reason
 
 
-@pytest.mark.slow
 def test_the_limit_on_messages_is_exact(tmp_path: Path) -> None:
     file = write_solution(tmp_path, "paxos")
     stages = [msgspec.structs.replace(stage_of("paxos", "cost"), messages_max=n) for n in (12, 11)]
     assert [stage.grade(file).mark for stage in stages] == [Mark.PASSED, Mark.FAILED]
 
 
-@pytest.mark.slow
 def test_a_solution_that_makes_no_progress_on_sockets_fails(tmp_path: Path) -> None:
     stage = msgspec.structs.replace(stage_of("paxos", "sockets"), timeout_s=0.1)
     assert stage.grade(skeleton(tmp_path, "paxos")).violated == "termination"

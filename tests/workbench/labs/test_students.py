@@ -71,7 +71,6 @@ def test_each_mistake_has_an_expected_grade() -> None:
         ("ctx.output(Decided(self.committed, repr(entry).encode()))", None),
     ],
 )
-@pytest.mark.slow
 def test_a_replicated_log_must_output_its_decisions(
     output: str, violated: str | None, tmp_path: Path
 ) -> None:
@@ -97,7 +96,6 @@ def test_the_mistake_that_passes_is_unsafe(tmp_path: Path) -> None:
     assert walk.violated == "no two holders"
 
 
-@pytest.mark.slow
 @pytest.mark.nightly(except_for=CHEAP)
 @pytest.mark.parametrize("mistake", FAILS_AT)
 def test_a_mistake_fails(mistake: str, tmp_path: Path) -> None:
@@ -135,14 +133,12 @@ def test_a_correct_solution_passes(design: str, tmp_path: Path) -> None:
     assert (verdict.stage, verdict.detail) == (None, "")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("stage", ["stalls", "jitter", "slow-network"])
 def test_a_detector_may_learn_one_millisecond_at_a_time(stage: str, tmp_path: Path) -> None:
     file = edited(tmp_path, "failure_detector", ("50 * mistakes", "mistakes"))
     assert abridged(stage_of("failure_detector", stage), 0.5).grade(file).mark is Mark.PASSED
 
 
-@pytest.mark.slow
 def test_a_detector_that_never_suspects_earns_no_credit_for_stalls(tmp_path: Path) -> None:
     file = edited(tmp_path, "failure_detector", ("ctx.output(Suspect(timer[1]))", "pass"))
     assert stage_of("failure_detector", "stalls").grade(file).violated == "strong completeness"

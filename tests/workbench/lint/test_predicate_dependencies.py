@@ -112,7 +112,6 @@ def worlds(make: Callable[..., Property], name: str, **how: object) -> tuple[Wor
     return undeclared, declared
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", PREDICATES)
 @pytest.mark.parametrize("make", [always, sometimes, at_rest, eventually])
 def test_the_checker_detects_properties_that_read_actors(
@@ -212,7 +211,6 @@ class Account(Actor):
         ctx.set_timer("pay in", 10)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("disk_us", [0, 5_000])
 def test_a_crashed_node_is_seen_in_its_last_state(disk_us: int) -> None:
     """For the checker, it is a slow node, and a step is atomic, however long its write takes."""
@@ -283,7 +281,6 @@ class Payer(Account):
         pass
 
 
-@pytest.mark.slow
 def test_outputs_are_not_compared_with_a_state_lost_in_a_crash() -> None:
     def saved(state: GlobalState) -> bool:
         """Whether both have saved what they have output."""

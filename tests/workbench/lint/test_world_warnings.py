@@ -180,7 +180,6 @@ def test_a_handler_that_is_never_called_is_named() -> None:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["paxos_commit", "abcast_by_token", "read_one_write_all"])
 def test_worlds_of_the_catalogue_have_no_warnings(name: str) -> None:
     assert check(build_world(name, "small"), states_max=10_000, graph_max=0).warnings == ()
@@ -256,7 +255,6 @@ class Ordinary(Bank):
         return time.time() - self.time
 
 
-@pytest.mark.slow
 def test_ordinary_actors_and_properties_cause_no_warning() -> None:
     few = always("few", lambda state: len(state.outputs(Paid)) < 9 or late)
     processes = Customer("customer", "bank"), Ordinary("bank")

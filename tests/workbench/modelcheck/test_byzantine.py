@@ -110,7 +110,6 @@ def generals(count: int, traitor: NodeId, relays: bool = True) -> World:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("network", list(Network))
 @pytest.mark.parametrize("traitor", ["c", "l2"])
 def test_four_generals_with_one_traitor_agree(traitor: NodeId, network: Network) -> None:
@@ -154,7 +153,6 @@ def test_the_states_are_those_that_lies_can_cause() -> None:
     )
 
 
-@pytest.mark.slow
 def test_symmetry_and_byzantine_nodes_go_together() -> None:
     world = msgspec.structs.replace(generals(4, "c"), symmetry=((("l1",), ("l2",), ("l3",)),))
     assert check(world, symmetry=True).distinct < check(world).distinct / 4
@@ -241,7 +239,6 @@ def test_unknown_names_are_rejected(
         check(msgspec.structs.replace(waiting(), byzantine=byzantine))
 
 
-@pytest.mark.slow
 def test_traitors_lie_in_the_simulator_too() -> None:
     verdicts = {
         count: [
@@ -255,7 +252,6 @@ def test_traitors_lie_in_the_simulator_too() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_five_generals_hold_against_any_one_traitor_but_not_against_two() -> None:
     names = ("l1", "l2", "l3", "l4")
     for traitors in combinations(names, 2):

@@ -277,7 +277,6 @@ print(result.distinct, result.transitions, result.depth, result.violation.trace.
 """
 
 
-@pytest.mark.slow
 def test_the_result_does_not_depend_on_hash_seeds() -> None:
     outputs = {
         subprocess.run(

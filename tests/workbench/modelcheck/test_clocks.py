@@ -75,7 +75,6 @@ def clocks(most_ms: int, clocks: Clocks | None = CLOCKS, crashes: int = 0) -> Wo
     )
 
 
-@pytest.mark.slow
 def test_clocks_differ_by_at_most_their_drift() -> None:
     result = check(clocks(220))  # sent at 0, and received after a fast clock has ticked twice
     assert [verdict.verdict for verdict in result.verdicts] == ["holds", "holds"]
@@ -94,7 +93,6 @@ def test_a_trace_with_clock_readings_replays() -> None:
     assert (again.violated, again.difference) == ("near", None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("network", "crashes"),
     [(Network.SET, 0), (Network.SET, 1), (Network.MULTISET, 0), (Network.FIFO, 0)],

@@ -9,8 +9,6 @@ from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from support.pins import pin
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.mark.nightly("small-settings0-0-expected0", "colocated-settings5-1-expected5")
 @pytest.mark.parametrize(

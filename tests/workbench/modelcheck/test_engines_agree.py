@@ -15,8 +15,6 @@ from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim import replay
 from quorate.workbench.sim.editable_trace import is_timed
 
-pytestmark = pytest.mark.slow
-
 NIGHTLY = "QUORATE_SEEDS" in os.environ
 STATES_MAX = 20_000 if NIGHTLY else 1_000
 

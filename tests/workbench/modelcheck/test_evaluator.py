@@ -216,7 +216,6 @@ class Deaf(Actor):
         ctx.ignore("noise")
 
 
-@pytest.mark.slow
 def test_a_flood_of_messages_ends_the_search_without_a_verdict() -> None:
     calm = always("calm", lambda v: True)
     world = World(processes=(Repeater("r", "d"), Deaf("d")), properties=(calm,))

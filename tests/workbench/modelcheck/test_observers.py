@@ -229,7 +229,6 @@ def test_invalid_observers_are_rejected() -> None:
         heralds(Order("h0"))
 
 
-@pytest.mark.slow
 def test_the_simulator_shows_observers_the_same_and_its_traces_replay() -> None:
     header = Header(protocol="", executor="simulate")
     found = 0

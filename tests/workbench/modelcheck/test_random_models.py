@@ -207,7 +207,6 @@ def compare_protocols(seeds: range) -> Counter[str]:
     return cases
 
 
-@pytest.mark.slow
 @SEEDS
 def test_every_executor_agrees_with_a_naive_search_of_a_protocol(seeds: range) -> None:
     cases = compare_protocols(seeds)
@@ -215,7 +214,6 @@ def test_every_executor_agrees_with_a_naive_search_of_a_protocol(seeds: range) -
     assert 0 < cases["rejected"] < len(seeds) // 4
 
 
-@pytest.mark.slow
 def test_the_comparison_finds_maps_that_iterate_in_the_order_of_insertion(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -307,7 +305,6 @@ def compare_specifications(seeds: range) -> None:
         assert seen <= expected, seed
 
 
-@pytest.mark.slow
 @SEEDS
 def test_the_checker_and_walks_agree_with_a_naive_search_of_a_specification(seeds: range) -> None:
     compare_specifications(seeds)

@@ -50,7 +50,6 @@ def verdicts(result: Result) -> dict[str, str]:
     return {verdict.name: verdict.verdict for verdict in judged}
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("settings1-1-436656-15930", "settings0-0-211992-4910")
 @pytest.mark.parametrize(
     ("settings", "crashes", "distinct", "left"),

@@ -7,8 +7,6 @@ from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from support.workbench.modelcheck.naive import Naive
 
-pytestmark = pytest.mark.slow
-
 CASES = [
     ("paxos", "small", {"thrifty": True}, Network.SET),
     ("paxos", "small", {"proposers": 1, "crashes": 1}, Network.SET),

@@ -127,7 +127,6 @@ def test_a_node_that_stops_while_sending_reaches_only_some(engine: str) -> None:
     assert (again.violated, again.difference) == ("no news is missed", None)
 
 
-@pytest.mark.slow
 def test_both_engines_and_reduced_searches_agree_on_crashes_at_the_end_of_a_round() -> None:
     world = msgspec.structs.replace(runners(2, 2, crashes=1), properties=ANY)
     counts = [

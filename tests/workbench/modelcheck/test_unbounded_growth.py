@@ -66,7 +66,6 @@ def ring(kind: str, most: int = 0) -> World:
     return World(processes=processes, properties=(ALWAYS,), network=Network.FIFO)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "named"),
     [
@@ -97,7 +96,6 @@ def test_a_bounded_counter_is_explored_completely() -> None:
     assert (found.exit_code, found.stop_reason, found.growing) == (0, None, ())
 
 
-@pytest.mark.slow
 def test_with_a_maximum_depth_the_search_reaches_it() -> None:
     found = check(ring("token"), engine="plain", depth_max=3_000, states_max=2_000)
     assert found.stop_reason == "2000 states"

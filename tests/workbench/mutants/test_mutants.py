@@ -12,8 +12,6 @@ from quorate.workbench.mutants.paxos.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
 from quorate.workbench.studies.mutant_search import Search, search
 
-pytestmark = pytest.mark.slow
-
 EVERY = [mutant for name in names() for mutant in find_mutants(name)]
 
 

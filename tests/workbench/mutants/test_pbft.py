@@ -9,8 +9,6 @@ import pytest
 from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim import Faults, simulate
 
-pytestmark = pytest.mark.slow
-
 SEEDS = 400
 MUTANTS = [mutant for mutant in find_mutants("pbft") if mutant.found_by == "seeds"]
 

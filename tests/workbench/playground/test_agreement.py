@@ -46,7 +46,6 @@ def page_of(trace: Trace) -> dict[str, Any]:
 # Verdicts.
 
 
-@pytest.mark.slow
 @pytest.mark.nightly(except_for=["ben_or"])
 @pytest.mark.parametrize("protocol", names())
 def test_the_checker_contradicts_no_verdict_of_a_run_without_faults(protocol: str) -> None:
@@ -154,7 +153,6 @@ def test_every_mutants_trace_opens_without_a_warning(protocol: str) -> None:
         assert_opens_without_a_warning(mutant)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "name"),
     [
@@ -170,7 +168,6 @@ def test_each_kind_of_counterexample_opens_without_a_warning(protocol: str, name
     assert_opens_without_a_warning(find_mutant(protocol, name))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "world"),
     [
@@ -187,14 +184,12 @@ def test_simulated_runs_open_without_a_warning(protocol: str, world: str) -> Non
         assert page_of(trace)["broken_assumptions"] == [], seed
 
 
-@pytest.mark.slow
 def test_a_copy_of_a_lie_can_arrive_while_the_traitor_is_down() -> None:
     """In this seed, the network duplicates a message of the traitor r4, which then crashes."""
     _, trace = Task(protocol="pbft", mutant="accepts_too_few_tentative_replies").traced(117)
     assert page_of(trace)["explanations"]
 
 
-@pytest.mark.slow
 def test_a_trace_opens_although_only_a_traitor_receives_one_kind_of_message(tmp_path: Path) -> None:
     """The only client of this mutant's world is a traitor, and the replicas reply to it."""
     trace = trace_of(find_mutant("pbft_normal_case", "accepts_a_request_twice"))
@@ -202,13 +197,11 @@ def test_a_trace_opens_although_only_a_traitor_receives_one_kind_of_message(tmp_
     assert page_of(open_trace(tmp_path / "t.json")[1])["explanations"]
 
 
-@pytest.mark.slow
 def test_a_simulation_with_a_fault_that_the_user_has_forced_keeps_its_warning() -> None:
     task = Task(protocol="signed_generals", fault_settings={"drop": 1.0}, steps_max=200)
     assert page_of(task.traced(0)[1])["broken_assumptions"] == ["no message is lost"]
 
 
-@pytest.mark.slow
 def test_the_checker_says_so_if_its_counterexample_is_not_synchronous(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -226,7 +219,6 @@ def test_the_checker_says_so_if_its_counterexample_is_not_synchronous(
         assert "synchrony" in page["setup"]["overrides"]
 
 
-@pytest.mark.slow
 def test_a_trace_keeps_the_crashes_and_the_network_of_its_check(tmp_path: Path) -> None:
     """The bank forgets its balance in a crash, and its world has none. The run is then reset."""
     file = tmp_path / "bank.py"

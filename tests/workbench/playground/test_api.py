@@ -86,7 +86,6 @@ class Game:
         return [each["name"] for each in self.state["properties"] if each["status"] == "violated"]
 
 
-@pytest.mark.slow
 def test_a_message_arrives_once_for_each_copy() -> None:
     game = Game("protocol=paxos")
     game.press("p1 a1", "Duplicate", "Deliver", "Deliver")
@@ -131,7 +130,6 @@ def test_a_faulty_replica_cannot_change_what_another_node_has_signed() -> None:
     assert "Endorsement(battle=1, order=retreat, after=(p1)) signed by p3" in relayed
 
 
-@pytest.mark.slow
 def test_a_lying_commander_is_no_loyal_one_and_going_back_restores_him() -> None:
     game = Game("protocol=byzantine_generals&world=three")
     game.press("p1 p2", "1:retreat")
@@ -143,7 +141,6 @@ def test_a_lying_commander_is_no_loyal_one_and_going_back_restores_him() -> None
     assert not any(node["traitor"] for node in game.state["nodes"])
 
 
-@pytest.mark.slow
 def test_a_lie_has_the_text_that_its_button_had() -> None:
     """The primary's PrePrepare has a digest, for which the menus list several forgeries."""
     game = Game("protocol=pbft")
@@ -177,7 +174,6 @@ def test_moves_outside_the_model_are_named() -> None:
     ]
 
 
-@pytest.mark.slow
 def test_a_cycle_that_starves_a_message_or_a_timer_is_no_livelock() -> None:
     game = Game("protocol=gray_lamport_commit")
     game.press("rm1", "Fire prepare")
@@ -194,7 +190,6 @@ def test_a_cycle_that_starves_a_message_or_a_timer_is_no_livelock() -> None:
         assert game.red() == []
 
 
-@pytest.mark.slow
 def test_without_faults_every_protocol_keeps_its_properties_and_assumptions() -> None:
     offenders = []
     for name in names():
@@ -209,7 +204,6 @@ def test_without_faults_every_protocol_keeps_its_properties_and_assumptions() ->
 # Links.
 
 
-@pytest.mark.slow
 def test_a_link_gives_the_same_page_in_another_playground() -> None:
     game = Game("protocol=ben_or")
     for _ in range(30):
@@ -255,7 +249,6 @@ def test_a_link_cannot_load_a_file(own_file: Path) -> None:
     assert not own_file.with_name("loaded").exists()
 
 
-@pytest.mark.slow
 def test_a_file_of_ones_own_is_played_with_its_failures(own_file: Path) -> None:
     game = Game(playground=Playground(run_in(f"protocol={own_file}")))
     game.press("light", "Crash", "Restart", "Fire switch", "Fire fuse")
@@ -266,7 +259,6 @@ def test_a_file_of_ones_own_is_played_with_its_failures(own_file: Path) -> None:
 # The checker.
 
 
-@pytest.mark.slow
 def test_the_checker_starts_from_the_present_state() -> None:
     game = Game("protocol=paxos&mutant=ignores_votes")
     start = game.state
@@ -288,7 +280,6 @@ def test_the_checker_starts_from_the_present_state() -> None:
     assert game.state["cuts"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals", "two_generals"])
 def test_from_the_start_the_search_sees_as_many_states_as_the_checker(protocol: str) -> None:
     world = "tla" if protocol == "gray_lamport_commit" else "small"
@@ -320,7 +311,6 @@ def assert_reproduced(trace: Trace) -> None:
     assert trace.header.violated in (None, *red)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals"])
 def test_counterexamples_of_the_checker_open(protocol: str) -> None:
     for mutant in find_mutants(protocol):
@@ -331,7 +321,6 @@ def test_counterexamples_of_the_checker_open(protocol: str) -> None:
                 assert_reproduced(violation.trace)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["paxos", "three_phase_commit", "ben_or"])
 def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
     for seed in range(4):
@@ -339,7 +328,6 @@ def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
         assert_reproduced(Trace(trace.header, trace.records[:300]))
 
 
-@pytest.mark.slow
 def test_a_node_that_crashes_within_its_start_blocks_those_who_wait_for_it() -> None:
     assert_reproduced(gives_up("", "flooding_consensus", "patient", "", waits=3).trace)
 
@@ -374,7 +362,6 @@ def test_a_python_error_is_explained_by_a_count_that_is_too_low(
     assert "acceptors=0" in game.state["error"]
 
 
-@pytest.mark.slow
 def test_only_traitors_beyond_the_limit_are_too_many() -> None:
     """Each world is within its limit, even with faulty clients. Three generals need signatures."""
     for name, chapter in chapters().items():

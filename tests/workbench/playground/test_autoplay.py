@@ -157,7 +157,6 @@ def test_each_client_reaches_a_new_leader_with_its_first_retry() -> None:
         assert count(client, Offered) - count(client, Appended) <= 1
 
 
-@pytest.mark.slow
 def test_blank_slots_are_explained_by_the_snapshot_that_a_replica_has_installed() -> None:
     """The leader is down for 12 slots. The others truncate every 8, so it cannot replay them."""
     session = opened("multi_paxos")

@@ -12,7 +12,7 @@ from quorate.workbench.playground.links import Playthrough, fragment_of
 from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 
 @pytest.mark.nightly(except_for=["block_two_phase_commit"])

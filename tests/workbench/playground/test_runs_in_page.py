@@ -15,7 +15,7 @@ from quorate.cli import run as quorate
 from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.player import Player, block_two_phase_commit
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 
 PYTHON_ERROR = re.compile("Error|impossible")
 BANK = """\

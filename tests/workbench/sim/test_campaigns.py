@@ -26,7 +26,6 @@ def _outcome(result: Campaign) -> dict[str, Any]:
     return data
 
 
-@pytest.mark.slow
 def test_one_and_two_processes_give_the_same_result() -> None:
     task = Task(protocol="paxos", fault_settings={"unsafe_ms": 2_000})
     one = campaign(task, first=5, count=25)
@@ -39,7 +38,6 @@ def test_one_and_two_processes_give_the_same_result() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_campaign_may_stop_at_a_failure_and_stops_at_the_same_one_with_two_processes() -> None:
     one = campaign(MUTANT, first=0, count=200, stop_at_failure=True)
     with executor_for(jobs=2) as executor:
@@ -54,7 +52,6 @@ def test_a_campaign_ends_early_if_no_run_ends() -> None:
     assert (endless.seeds, endless.bounded, endless.interrupted) == (3, 3, False)
 
 
-@pytest.mark.slow
 def test_a_few_unfinished_runs_do_not_end_a_campaign() -> None:
     """The limit cuts off about a fifth of the runs: more than three, but fewer than half."""
     task = Task(protocol="paxos", world="small", walks=False)
@@ -64,7 +61,6 @@ def test_a_few_unfinished_runs_do_not_end_a_campaign() -> None:
     assert result.seeds == 40
 
 
-@pytest.mark.slow
 def test_a_failure_can_be_run_again_by_its_seed() -> None:
     failure = campaign(MUTANT, first=0, count=50).failures[0]
     assert run_seeds(MUTANT, [failure.seed]).runs == (failure,)
@@ -92,7 +88,6 @@ def test_the_command_includes_all_settings(task: Task, command: str) -> None:
     assert task.command(3) == command
 
 
-@pytest.mark.slow
 def test_progress_counts_seeds() -> None:
     seen: list[int] = []
     campaign(Task(protocol="paxos", world="small"), first=0, count=25, progress=seen.append)
@@ -111,7 +106,6 @@ def test_a_task_can_be_sent_to_another_process() -> None:
     assert simulate.__module__ == "quorate.workbench.sim.single_run"
 
 
-@pytest.mark.slow
 def test_an_interrupted_campaign_keeps_its_findings() -> None:
     def interrupt(done: int) -> None:
         if done == 30:
@@ -153,7 +147,6 @@ def fails(error: tuple[type[Exception], tuple[int, ...]]) -> None:
     raise kind(*arguments)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("error", [(KeyError, (1,)), (Apart, (1, 2))])
 def test_an_error_in_another_process_shows_where_it_occurred(error: Any) -> None:
     with executor_for(jobs=2) as executor, pytest.raises(error[0]) as failure:
@@ -196,7 +189,6 @@ with executor_for(2) as executor:
 """
 
 
-@pytest.mark.slow
 def test_worker_processes_end_with_their_killed_parent() -> None:
     with subprocess.Popen([sys.executable, "-c", KILLED], stdout=subprocess.PIPE) as parent:
         output, _ = parent.communicate(timeout=30)  # which the workers have open, too

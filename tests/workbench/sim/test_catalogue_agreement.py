@@ -29,7 +29,6 @@ def assert_opens_without_a_warning(trace: Trace) -> list[str]:
     return [explanation["name"] for explanation in page["explanations"]]
 
 
-@pytest.mark.slow
 @pytest.mark.nightly(except_for=["bank", "flooding_consensus", "lease"])
 @pytest.mark.parametrize("protocol", names())
 def test_the_checker_contradicts_no_verdict_of_the_simulator(protocol: str) -> None:
@@ -57,7 +56,6 @@ def test_the_checker_contradicts_no_verdict_of_the_simulator(protocol: str) -> N
             )
 
 
-@pytest.mark.slow
 def test_a_run_has_only_the_faults_of_its_world() -> None:
     """The world has reliable links and one crash, which may lose a single message."""
     crashes = set()
@@ -70,13 +68,11 @@ def test_a_run_has_only_the_faults_of_its_world() -> None:
     assert crashes == {0, 1}
 
 
-@pytest.mark.slow
 def test_a_setting_asks_for_more_faults_than_the_world_has() -> None:
     words = ["simulate", "flooding_consensus", "--world=small", "--seeds=6", "--no-shrink"]
     assert (quorate(words), quorate([*words, "--set=drop=0.5"])) == (0, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("option", ["--seeds=20", "--seed=0"])
 def test_a_run_that_a_bound_has_ended_is_unknown_and_names_the_bound(
     option: str, capsys: pytest.CaptureFixture[str]
@@ -99,7 +95,6 @@ def test_a_stuck_run_is_a_violation_unless_a_bound_holds(is_at_bound: bool, verd
     assert task.run(0, replace(task.build(), bounded=lambda state: is_at_bound)).verdict == verdict
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "mutant"),
     [
@@ -121,7 +116,6 @@ def test_the_playground_confirms_a_shrunk_trace_in_its_world(
     assert trace.header.violated in assert_opens_without_a_warning(trace)
 
 
-@pytest.mark.slow
 def test_a_shrunk_counterexample_keeps_the_options_of_its_check(tmp_path: Path) -> None:
     """The checker ignores this world's synchrony, and so must the page that shows the short run."""
     file = tmp_path / "run.json"
@@ -131,7 +125,6 @@ def test_a_shrunk_counterexample_keeps_the_options_of_its_check(tmp_path: Path) 
     assert page["broken_assumptions"] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "mutant"),
     [
@@ -174,7 +167,6 @@ class Hearer(Actor):
         ctx.output(Heard())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("repeats", "is_violated"), [(False, True), (True, False)])
 def test_a_crash_between_two_sends_counts_although_every_message_arrives(
     repeats: bool, is_violated: bool

@@ -62,7 +62,6 @@ PROPERTIES_BY_NAME = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("checked", "network", "crashes", "again", "keeps", "holds"),
     [

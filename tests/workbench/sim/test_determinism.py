@@ -55,7 +55,6 @@ def other_pythons() -> list[str]:
     return list(others.values())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [FEW, pytest.param(MANY, marks=pytest.mark.nightly)])
 def test_traces_are_the_same_in_every_process_and_python(count: int) -> None:
     expected = [hashes.trace_hash(seed) for seed in range(count)]

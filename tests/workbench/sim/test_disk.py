@@ -39,7 +39,6 @@ class Store(Actor):
         self.asked += 1
 
 
-@pytest.mark.slow
 def test_any_number_of_steps_may_remain_unforced() -> None:
     disk, store = SimDisk(Store("s"), Faults(), random.Random(0)), Store("s")
     for _ in range(70_000):
@@ -112,7 +111,6 @@ def test_a_log_continues_after_recovery() -> None:
     assert _same(disk.recover(0, 0, may_be_lost=False), after)
 
 
-@pytest.mark.slow
 def test_only_the_torn_record_is_cut_off() -> None:
     log = _log()
     before = log.read(checksums=True)
@@ -125,7 +123,6 @@ def test_only_the_torn_record_is_cut_off() -> None:
         assert _same(log.read(checksums=True), before)
 
 
-@pytest.mark.slow
 def test_every_harmful_flipped_bit_is_noticed() -> None:
     right, noticed = _log(SHORT).read(checksums=True), 0
     size = len(_log(SHORT)._data)
@@ -159,7 +156,6 @@ class _Pick(random.Random):
         return self._sample
 
 
-@pytest.mark.slow
 def test_without_checksums_a_flipped_bit_is_taken_for_data() -> None:
     silent = 0
     right = _log().read(checksums=False)
@@ -241,7 +237,6 @@ def test_a_log_that_does_not_read_as_written_is_a_violation() -> None:
 ROTTEN: dict[str, Any] = {"bit_rot": 1, "crash_rate": 2, "unsafe_ms": 5_000, "survivable": False}
 
 
-@pytest.mark.slow
 def test_only_undetected_damage_breaks_properties() -> None:
     def broken(checksums: bool) -> set[str | None]:
         faults = {**ROTTEN, "checksums": checksums}
@@ -270,7 +265,6 @@ def _gone(outcome: SimulationResult) -> set[str]:
 PAXOS = build_world("paxos", settings={"acceptors": 5})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mid_step", [0.0, 1.0])
 def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
     seen = set()
@@ -283,7 +277,6 @@ def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
     assert seen == {2}  # as many as a group of five can lose
 
 
-@pytest.mark.slow
 def test_too_many_stopped_nodes_prevent_decisions_but_are_safe() -> None:
     decided = 0
     for seed in range(20):
@@ -341,7 +334,6 @@ def test_in_a_graph_no_node_may_stop() -> None:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [10, pytest.param(60, marks=pytest.mark.nightly)])
 def test_seeds_with_disk_faults_hold(count: int) -> None:
     knobs = {"bit_rot": 0.2, "misdirected": 0.2, "torn": 0.5, "stop_rate": 0.5, "crash_rate": 2}

@@ -62,7 +62,6 @@ def test_fixed_settings_are_not_drawn() -> None:
     assert fixed == msgspec.structs.replace(Faults.swarm(7), drop=0.5)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [{"timing": "synchronous"}, {"topology": "full"}, {"strobe_ms": "50"}],

@@ -136,7 +136,6 @@ def test_checker_and_simulator_give_the_same_verdict(name: str) -> None:
     assert {simulate(world, seed=seed, faults=CALM).verdict for seed in range(3)} == {verdict}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["every second", "seldom", "every day", "round a ring"])
 def test_the_trace_of_a_changing_property_ends_where_it_does_not_hold(name: str) -> None:
     world, _ = WORLDS[name]

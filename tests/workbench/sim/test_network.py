@@ -88,7 +88,6 @@ def _heard(cut: frozenset[tuple[int, int]]) -> set[tuple[str, str]]:
     }
 
 
-@pytest.mark.slow
 def test_only_the_cut_link_loses_messages() -> None:
     everything = {(f"s{i}", name) for i in range(1, 4) for name in SIX}
     assert _heard(frozenset()) == everything
@@ -119,7 +118,6 @@ def _reached(cut: frozenset[tuple[int, int]], node: int) -> set[int]:
     return {other for other in range(9) if (node, other) not in cut}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shape", [Shape.FULL, Shape.FLAPPING])
 def test_a_full_partition_separates_two_sides(shape: Shape) -> None:
     for cut in _cuts(shape):
@@ -129,14 +127,12 @@ def test_a_full_partition_separates_two_sides(shape: Shape) -> None:
         )
 
 
-@pytest.mark.slow
 def test_a_one_way_partition_cuts_one_direction_between_two_sides() -> None:
     for cut in _cuts(Shape.ONE_WAY):
         near = {a for a, _ in cut}
         assert cut == frozenset((a, b) for a in near for b in set(range(9)) - near)
 
 
-@pytest.mark.slow
 def test_a_partial_partition_leaves_nodes_that_reach_both_sides() -> None:
     for cut in _cuts(Shape.PARTIAL):
         assert cut == _reversed(cut)
@@ -148,7 +144,6 @@ def test_a_partial_partition_leaves_nodes_that_reach_both_sides() -> None:
         )
 
 
-@pytest.mark.slow
 def test_a_bridge_is_a_node_that_reaches_two_separate_sides() -> None:
     for cut in _cuts(Shape.BRIDGE):
         bridges = [node for node in range(9) if _reached(cut, node) == set(range(9))]
@@ -158,7 +153,6 @@ def test_a_bridge_is_a_node_that_reaches_two_separate_sides() -> None:
         assert frozenset.intersection(*sides) == frozenset()
 
 
-@pytest.mark.slow
 def test_in_a_ring_everyone_reaches_a_majority_and_no_two_reach_the_same() -> None:
     for cut in _cuts(Shape.RING):
         reached = [frozenset(_reached(cut, node)) for node in range(9)]
@@ -166,7 +160,6 @@ def test_in_a_ring_everyone_reaches_a_majority_and_no_two_reach_the_same() -> No
         assert len(set(reached)) == 9
 
 
-@pytest.mark.slow
 def test_a_flapping_partition_comes_and_goes_while_a_full_one_stays() -> None:
     def changes(shape: Shape) -> int:
         faults = Faults(partition_rate=0.2, partition_shapes=(shape,), partition_ms=(3_000, 3_000))

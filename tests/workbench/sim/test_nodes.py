@@ -293,7 +293,6 @@ def test_an_error_in_a_handler_is_a_violation_that_names_the_node() -> None:
     assert outcome.trace.records[-1].line.startswith("c raised KeyError(1) in toys.py, line ")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("disk_us", [0, 100])
 def test_a_node_that_sends_to_itself_endlessly_is_a_violation(disk_us: int) -> None:
     outcome = run(toy_world(Echo("e")), disk_us=disk_us)

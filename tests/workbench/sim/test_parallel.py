@@ -16,8 +16,6 @@ from quorate.workbench.sim.campaigns import Task, campaign
 from quorate.workbench.sim.parallel import executor_for
 from support.waiting import HANG_S, wait_until
 
-pytestmark = pytest.mark.slow
-
 MUTANT = Task(protocol="paxos", mutant="quorum_too_small", fault_settings={"unsafe_ms": 2_000})
 
 
@@ -60,7 +58,6 @@ def outcome(result: Any) -> dict[str, Any]:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_a_cluster_gives_the_same_result_as_one_process(scheduler: str) -> None:
     end = time.monotonic() + HANG_S
     while True:

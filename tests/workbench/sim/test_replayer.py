@@ -53,7 +53,6 @@ def _traced(world: World, seed: int, faults: Faults) -> Trace:
 
 
 @pytest.mark.nightly("multi_paxos-main-settings2", "paxos-colocated-settings1")
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "name", "settings"),
     [("paxos", "main", {}), ("paxos", "colocated", {}), ("multi_paxos", "main", {"values": 4})],
@@ -74,7 +73,6 @@ def test_a_trace_replays_the_same_with_any_faults(
     assert kinds == {"during", "undone", "unheard"}
 
 
-@pytest.mark.slow
 def test_a_trace_replays_the_same_after_writing_and_reading(tmp_path: Path) -> None:
     world = build_world("paxos", "colocated")
     trace = _traced(world, 3, Faults.swarm(3))

@@ -117,7 +117,6 @@ def test_a_shrunk_trace_has_only_the_chain_of_causes() -> None:
     assert shrunk.is_minimal
 
 
-@pytest.mark.slow
 def test_settings_are_lowered_while_the_failure_remains() -> None:
     def build(changed: Mapping[str, Any]) -> World:
         few = msgspec.structs.replace(seen(changed.get("hops", 20)), name="few hops")
@@ -242,7 +241,6 @@ class AnswersOnce(Actor):
 ANSWERED = eventually("answered", lambda state: any(True for _ in state.outputs(Seen)))
 
 
-@pytest.mark.slow
 def test_a_shrunk_liveness_violation_ends_in_a_loop() -> None:
     world = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
     seed = next(
@@ -327,7 +325,6 @@ def test_the_reason_is_given_if_a_trace_cannot_be_shrunk() -> None:
         shrink_in(lambda changed: world, Trace(other, trace.records[1:]))
 
 
-@pytest.mark.slow
 def test_a_limit_on_steps_ends_the_search_with_a_failing_trace() -> None:
     world = next(m for m in find_mutants("paxos") if m.name == "quorum_too_small").world()
     header = Header(protocol="paxos", mutant="quorum_too_small", executor="check")
@@ -339,7 +336,6 @@ def test_a_limit_on_steps_ends_the_search_with_a_failing_trace() -> None:
     assert replay(world, shrunk.trace).violated == violation.name
 
 
-@pytest.mark.slow
 def test_the_shortest_trace_of_the_checker_hardly_shrinks() -> None:
     mutant = next(m for m in find_mutants("paxos") if m.name == "quorum_too_small")
     header = Header(protocol="paxos", mutant=mutant.name, executor="check")

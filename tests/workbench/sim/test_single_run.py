@@ -23,7 +23,6 @@ from quorate.workbench.sim.shrinker import shrink_in
 from support.workbench.sim.toys import HEADER, Alarms, Chooser, Counter, Got, Sender, run, toy_world
 
 
-@pytest.mark.slow
 def test_a_run_is_the_same_with_and_without_its_trace() -> None:
     world = build_world("multi_paxos", "main", {"values": 3})
     for seed in range(6):

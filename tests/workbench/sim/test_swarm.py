@@ -28,7 +28,6 @@ EQUAL = [
 ]
 
 
-# This test is slow, but `make test` runs it, because it covers a whole feature.
 @pytest.mark.nightly(
     "abcast_by_token-main-{}",
     "abcast_by_timestamps-main-{}",

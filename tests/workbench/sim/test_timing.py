@@ -29,7 +29,6 @@ def _delays(timing: str, **knobs: Any) -> list[tuple[int, int]]:
     ]
 
 
-@pytest.mark.slow
 def test_synchronous_delays_keep_the_bound() -> None:
     took = [delay for _, delay in _delays("synchronous")]
     assert len(took) == 2_000
@@ -37,7 +36,6 @@ def test_synchronous_delays_keep_the_bound() -> None:
     assert BOUND_US * 0.9 < max(took) <= BOUND_US
 
 
-@pytest.mark.slow
 def test_asynchronous_delays_are_finite_and_exceed_any_bound() -> None:
     took = sorted(delay for _, delay in _delays("asynchronous"))
     assert len(took) == 2_000
@@ -49,7 +47,6 @@ def test_asynchronous_delays_are_finite_and_exceed_any_bound() -> None:
         assert expected / 2 - 2 <= count <= expected * 2 + 2
 
 
-@pytest.mark.slow
 def test_partially_synchronous_delays_keep_the_bound_from_some_time_on() -> None:
     timed = _delays("partial", gst_ms=1_000)
     before = [(sent, delay) for sent, delay in timed if sent < 1_000_000]
@@ -96,7 +93,6 @@ def _suspects(timing: str, stops: bool = False, **knobs: Any) -> bool:
     return any(simulation.monitor.global_state().outputs(Suspected))
 
 
-@pytest.mark.slow
 def test_with_a_known_bound_timeouts_detect_stopped_nodes() -> None:
     assert not _suspects("synchronous")
     assert _suspects("synchronous", stops=True, down_ms=(1_000, 1_000))
@@ -162,7 +158,6 @@ def test_a_strobe_makes_lock_step_rounds_in_the_synchronous_model() -> None:
     assert _in_step(run(MARCH, **_knobs("synchronous", strobe_ms=10)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("timing", "knobs"),
     [("synchronous", {"skew_ms": 50}), ("asynchronous", {"strobe_ms": 10})],
@@ -200,7 +195,6 @@ def test_only_the_allowed_number_of_crashable_nodes_is_slow() -> None:
 # No timing model may break a protocol that makes no timing assumptions.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("timing", ["synchronous", "partial", "asynchronous"])
 def test_paxos_is_safe_and_decides_once_delays_are_bounded(timing: str) -> None:
     task = Task(protocol="paxos", swarm=False, fault_settings={"timing": timing, "drop": 0.2})

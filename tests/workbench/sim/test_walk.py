@@ -123,7 +123,6 @@ def test_messages_of_a_node_to_itself_come_first_unless_allowed(delays_local: bo
     assert any(each[:2] != (1, 2) for each in read if len(each) > 1) is delays_local
 
 
-@pytest.mark.slow
 def test_a_byzantine_node_sends_only_its_lies_in_any_order() -> None:
     lies = {"sender": (("reader", Number(7)), ("reader", Number(8)))}
     read = seen(Reader("reader"), "read", Allowance(0), byzantine=lies, network=Network.FIFO)
@@ -186,7 +185,6 @@ def test_an_exception_in_a_handler_is_a_violation_that_replays() -> None:
     assert replay(world, walk.trace(Header(protocol="", executor=""))).verdict == "violated"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "mutant"),
     [("dynamic_paxos_commit", "forgets_members"), ("pbft", "keeps_decisions_of_old_key")],
@@ -228,7 +226,6 @@ def test_a_round_ends_for_every_role_of_a_node() -> None:
     assert ends_first_round == [True] * 9 + [False] * 9
 
 
-@pytest.mark.slow
 def test_a_protocol_for_one_failure_gets_only_one_crash() -> None:
     task = Task(protocol="interactive_consistency", world="consensus")
     world = task.build()

@@ -212,7 +212,6 @@ def key_of(row: CostFigure) -> Key:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_every_cost_of_a_commit_protocol_equals_a_run_by_hand() -> None:
     by_hand = dict(enumerated())
     assert len(rows()) == len(by_hand) == 5 * 2 * 7 * (2 + 3 * 4)
@@ -241,7 +240,6 @@ PAPER = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shape", PAPER, ids=str)
 def test_formulas_are_those_of_the_papers_except_in_marked_sizes(
     shape: tuple[str, bool, bool],
@@ -277,7 +275,6 @@ def test_five_participants_beside_acceptors_take_12_17_and_20_messages() -> None
     assert figures("paxos_commit", **five, faults=1, faster=True)[0] == 20
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "two", "three", "kept", "paxos", "faster"),
     [
@@ -300,7 +297,6 @@ def test_messages_delays_and_writes_of_some_sizes(
     assert figures("paxos_commit", **apart, faults=f, faster=True)[:3] == faster
 
 
-@pytest.mark.slow
 def test_paxos_commit_with_one_acceptor_costs_the_same_as_two_phase_commit() -> None:
     def cells(name: str, faster: bool) -> dict[tuple[int, bool, str], int]:
         return {
@@ -342,7 +338,6 @@ every_protocol = pytest.mark.parametrize("protocol", all_protocols(), ids=lambda
 @pytest.mark.nightly(
     except_for=["paxos", "multi_paxos", "two_phase_commit", "pbft", "signed_generals"]
 )
-@pytest.mark.slow
 @every_protocol
 def test_a_protocol_costs_what_its_formula_says_in_every_size(protocol: Protocol) -> None:
     rows = list(cost_rows(protocol))

@@ -10,7 +10,6 @@ from quorate.workbench.studies.paxos_timeouts import LIMIT_MS, rivals, sweep
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_aggressive_leaders_never_decide_and_timid_ones_stall(tmp_path: Path) -> None:
     aggressive, middling, timid = rows = list(sweep(10, (20, 80, 1_280)))
     assert (aggressive.decided, aggressive.median_ms) == (0, LIMIT_MS)

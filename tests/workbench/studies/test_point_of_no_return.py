@@ -10,7 +10,6 @@ from quorate.protocols.paxos.paxos import Accept
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 
 
-@pytest.mark.slow
 def test_in_paxos_the_vote_that_completes_a_majority_decides() -> None:
     found = points_of_no_return(build_world("paxos", "late"))
     (point,) = found.points

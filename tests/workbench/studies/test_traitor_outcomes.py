@@ -82,7 +82,6 @@ def test_random_lies_of_more_nodes_lead_to_one_of_these_outcomes(
         assert obeyed(generals, 2, liars, lambda _: draw.choice((ATTACK, RETREAT))) in possible
 
 
-@pytest.mark.slow
 def test_traitors_are_tolerated_with_more_than_three_times_as_many_nodes() -> None:
     assert [withstands(n, 1) for n in range(3, 6)] == [False, True, True]
     assert [withstands(n, 2) for n in range(5, 8)] == [False, False, True]

@@ -7,8 +7,6 @@ import pytest
 from quorate.cli.workbench.bench_uniformity import draw
 from quorate.workbench.studies.uniformity_cost import DeliveryCost, compare
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def measured() -> list[DeliveryCost]:

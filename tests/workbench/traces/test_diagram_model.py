@@ -22,7 +22,6 @@ from support.workbench.traces.conditions import WORLDS, diagrams, stormy
 SEEDS = 12
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "name", "settings"), WORLDS)
 def test_the_diagram_has_the_steps_of_the_trace_without_suppressed_sends(
     protocol: str, name: str, settings: dict
@@ -43,7 +42,6 @@ def test_the_diagram_has_the_steps_of_the_trace_without_suppressed_sends(
     assert kept_back
 
 
-@pytest.mark.slow
 def test_every_arrival_belongs_to_an_earlier_send() -> None:
     lost = repeated = 0
     for diagram in diagrams(SEEDS):
@@ -125,7 +123,6 @@ def test_the_simulator_says_which_of_equal_messages_arrived() -> None:
         assert took == 35_000
 
 
-@pytest.mark.slow
 def test_arrivals_belong_to_the_step_named_by_the_simulator() -> None:
     """This holds with faults of links, disks and nodes, and in a trace that was read back."""
     for protocol, name, settings in WORLDS:
@@ -176,7 +173,6 @@ def test_a_trace_of_another_world_is_rejected_with_the_step() -> None:
         build_diagram(trace, world.processes[:1])
 
 
-@pytest.mark.slow
 def test_vector_clocks_order_exactly_what_messages_and_nodes_order() -> None:
     """Compared with reachability in the graph of steps, for every pair."""
     for diagram in diagrams(3):
@@ -196,7 +192,6 @@ def test_vector_clocks_order_exactly_what_messages_and_nodes_order() -> None:
                 assert precedes(short, clocks, first, second) == (first in past[second])
 
 
-@pytest.mark.slow
 def test_lamport_clocks_equal_the_longest_chain_of_causes() -> None:
     """These are the smallest valid clocks; compared with the graph of steps."""
     for diagram in diagrams(3):

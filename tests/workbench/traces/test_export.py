@@ -70,7 +70,6 @@ def check_clocks(log: list[tuple[str, dict[str, int], str]]) -> None:
             assert all(after.get(name, 0) >= count for name, count in before.items())
 
 
-@pytest.mark.slow
 def test_a_shiviz_log_keeps_the_rules_of_its_clocks() -> None:
     for diagram in EVERY:
         log = shiviz_log(shiviz(diagram))
@@ -264,7 +263,6 @@ def check_chrome(data: dict[str, Any]) -> dict[str, int]:
     return Tally(event["ph"] for event in events)
 
 
-@pytest.mark.slow
 def test_a_chrome_trace_keeps_the_rules_of_the_format() -> None:
     for diagram in EVERY:
         count = check_chrome(json.loads(FORMATS[".chrome.json"](diagram)))

@@ -82,7 +82,6 @@ def test_lines_fit_the_width_and_steps_are_numbered(width: int) -> None:
                 assert index in shown
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lines_max", [10, 25, 60])
 def test_a_long_run_is_shortened_in_the_middle(lines_max: int) -> None:
     for diagram in EVERY:

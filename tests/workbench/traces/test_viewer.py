@@ -20,7 +20,7 @@ from support.workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, toy
 from support.workbench.traces.conditions import stormy
 from workbench.explanation.test_explanation import counterexample as paxos_counterexample
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.external
 Opened = Callable[[SpaceTime], Page]
 
 

@@ -503,7 +503,6 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(nodes: int) -> None:
     assert (cost.delays, expected(pbft, settings).delays) == (5, 5)
 
 
-@pytest.mark.slow
 def test_the_cost_formula_holds_for_every_number_of_replicas() -> None:
     assert [row for row in cost_rows(find("pbft")) if row.measured != row.formula] == []
 
@@ -524,21 +523,18 @@ def test_impossible_settings_are_rejected(settings: dict[str, int], text: str) -
 # Every schedule, and everything that a traitor can say.
 
 
-@pytest.mark.slow
 def test_no_primary_can_make_others_disagree_in_its_view() -> None:
     result = check(build_world("pbft", "small"))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}
     pin("one traitor, and its client", result, distinct=202_905, transitions=1_362_097, depth=19)
 
 
-@pytest.mark.slow
 def test_a_reduced_search_is_much_smaller() -> None:
     result = check(build_world("pbft", "small"), reduce=True)
     assert result.exit_code == 0
     pin("the same, reduced", result, distinct=1_231, depth=7)
 
 
-@pytest.mark.slow
 def test_a_primary_and_a_backup_can_make_others_disagree() -> None:
     result = check(build_world("pbft", "small", {"traitors": 2}))
     assert result.violation is not None

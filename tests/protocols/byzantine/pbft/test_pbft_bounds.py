@@ -163,7 +163,6 @@ def test_the_oldest_proposal_is_forgotten_unless_it_was_prepared() -> None:
     assert table.actors["r2"].pre_prepared[1] == (votes[0], *votes[2:], Vote(400, PA))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [4, 7])
 def test_a_view_starts_with_a_full_window_after_many_failed_views(nodes: int) -> None:
     """All replicas have prepared a window of batches in the latest of 99 views.

@@ -224,7 +224,6 @@ def test_a_replica_that_is_behind_does_not_suspect_the_primary(
     assert table.actors["r2"].view == view
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "world", [early_expiry, ignored_ticks, starved_request, unverifiable_request]
 )

@@ -190,7 +190,6 @@ def may_hold(
     return fit
 
 
-@pytest.mark.slow
 @given(st.sampled_from([4, 4, 5, 6]), st.data())
 def test_the_choice_is_what_the_rules_of_the_paper_admit(n: int, data: st.DataObject) -> None:
     group: Group = group_of(n, signed=False, interval=1, window=3, views=0, resends=True)

@@ -161,14 +161,12 @@ def test_a_replica_that_has_left_the_view_alone_keeps_up() -> None:
     assert ("r4", "view") not in table.timers
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("stale_reads")
 @pytest.mark.parametrize("world", [stale_reads, versions, isolation])
 def test_the_rules_for_reads_hold_in_every_schedule(world: Callable[[], World]) -> None:
     assert {verdict.verdict for verdict in check(world()).verdicts} == {"holds"}
 
 
-@pytest.mark.slow
 def test_r1_an_excluded_replica_catches_up_so_that_clients_have_a_quorum() -> None:
     """Berger et al., section 4: each request lacks f correct replicas."""
 
@@ -254,12 +252,10 @@ def test_a_request_that_has_just_come_is_no_reason_to_replace_the_primary() -> N
     assert table.actors["r2"].leaving is None
 
 
-@pytest.mark.slow
 def test_the_required_rate_leaves_a_primary_time_for_long_delays() -> None:
     assert is_answered(700, Paced)
 
 
-@pytest.mark.slow
 def test_p4_a_slow_primary_is_replaced_if_a_rate_is_required(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -306,7 +302,6 @@ class Impatient(Replica):
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_pbft_makes_progress_exactly_if_delays_are_bounded() -> None:
     assert is_answered(longest_ms=2_000)
     assert not is_answered(2_000, Impatient)  # doubled timeouts are needed to reach the bound

@@ -356,7 +356,6 @@ def test_a_replica_is_one_actor_with_or_without_a_host() -> None:
     assert served().processes[0].step(Receive("r1", executed))[1] == NO
 
 
-@pytest.mark.slow
 def test_a_batch_fits_into_a_message() -> None:
     table = Hosts()
     table.run()
@@ -392,7 +391,6 @@ def test_a_request_with_a_long_result_is_executed_once_too() -> None:
     assert not any(replica.pending for replica in table.actors.values())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "world",
     [false_checkpoint(), superseded_checkpoint(), status_flood()],

@@ -12,7 +12,6 @@ from quorate.workbench.mutants.byzantine import pbft_request_worlds as requests
 from quorate.workbench.mutants.byzantine import pbft_state_worlds as state
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "world",
     [

@@ -107,7 +107,6 @@ def test_a_wedged_member_accepts_delivers_and_sends_nothing() -> None:
     assert wedged.held == Map()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("uniform", "distinct", "transitions"), [(False, 1_008, 1_996), (True, 8_720, 24_040)]
 )

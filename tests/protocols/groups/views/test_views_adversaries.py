@@ -70,7 +70,6 @@ def test_m1_survivors_agree_on_the_multicasts_of_a_lost_sender(
     assert histories == {("n3.1",) if reached else ()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("uniform", "exit_code"), [(True, 0), (False, 1)])
 def test_m2_only_a_uniform_group_remembers_what_a_lost_member_delivered(
     uniform: bool, exit_code: int
@@ -155,7 +154,6 @@ def test_m5_the_majority_of_the_latest_view_continues_and_others_rejoin(
     assert group.primary() == "12345"[:nodes]
 
 
-@pytest.mark.slow
 def test_m6_a_group_survives_many_false_suspicions() -> None:
     world = build_world("views")
     faults = Faults(pause_rate=1.0, pause_ms=(300, 1_500), unsafe_ms=10_000)  # of n1

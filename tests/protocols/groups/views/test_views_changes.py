@@ -160,7 +160,6 @@ def test_a_join_of_an_earlier_incarnation_is_ignored() -> None:
 
 
 @pytest.mark.nightly("settings2-27716-130299")
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),
     [

@@ -80,7 +80,6 @@ def test_a_replicated_counter_does_not_begin_again_at_zero() -> None:
         beat(group, 3)
 
 
-@pytest.mark.slow
 def test_views_agree_when_all_nodes_crash_at_random() -> None:
     world = build_world("views", settings={"crashing": 3})
     world = msgspec.structs.replace(world, properties=(view_agreement, rising, agreement))

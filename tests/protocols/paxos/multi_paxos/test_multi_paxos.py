@@ -89,7 +89,6 @@ def test_of_two_candidates_the_lower_ballot_gives_way() -> None:
     assert (given.state, given.promised) == (ReplicaState.FOLLOWER, Ballot(2, "n3"))
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("0-79176-778677-26")
 @pytest.mark.parametrize(
     ("crashes", "distinct", "transitions", "depth"),

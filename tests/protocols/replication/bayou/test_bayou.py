@@ -377,7 +377,6 @@ def every(**settings: object) -> World:
     return build_world("bayou", "small", settings)
 
 
-@pytest.mark.slow
 def test_bayou_holds_in_every_schedule_of_two_replicas() -> None:
     result = check(every())
     assert result.exit_code == 0

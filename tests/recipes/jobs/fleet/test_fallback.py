@@ -32,7 +32,6 @@ def starts_on(fleet: Fleet, host: str) -> int:
     return sum(call.host == host for call in fleet.calls)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_broken_worker_loses_its_shards_and_gets_ever_rarer_chances(world: World) -> None:
     """Its two shards fail twice each, and move. They come back after 300 s, and then after 600 s.
@@ -67,7 +66,6 @@ async def test_a_shard_that_fails_once_stays_in_its_worker(world: World) -> None
     assert [call.host for call in fleet.calls] == ["a", "a", "a", "a", "b"]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_shard_that_has_recovered_does_not_move_to_the_next_new_worker(
     world: World,
@@ -84,7 +82,6 @@ async def test_a_shard_that_has_recovered_does_not_move_to_the_next_new_worker(
     assert [call.host for call in fleet.calls] == ["a", "a", "a"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [(2, 3), (2, 0)], ids=["other shards", "a singleton"])
 @simulate(seeds=1)
 async def test_the_old_release_works_while_the_new_one_fails(
@@ -204,7 +201,6 @@ async def test_the_old_release_finishes_each_run_that_fails_in_the_new_one(world
     assert len({run for run, _ in reports.calls[1:]}) == 2
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_old_schedule_gets_a_run_however_rare_its_runs_are(world: World) -> None:
     """The first wait of the new release is only 60 s, and its run has no attempt left."""

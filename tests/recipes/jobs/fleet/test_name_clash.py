@@ -53,7 +53,6 @@ def worker(module: str, interval: float, namespace: str = "", name: str = "clean
     return client
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_and_the_doctor_report_a_clash_while_it_lasts(world: World) -> None:
     async def reports(*clients: AsyncClient) -> list[bool]:
@@ -79,7 +78,6 @@ async def test_workers_and_the_doctor_report_a_clash_while_it_lasts(world: World
         assert await reports(billing) == [False, False]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_warn_of_different_code_in_one_package(world: World) -> None:
     async def reasons(*clients: AsyncClient) -> list[HealthReason]:
@@ -148,7 +146,6 @@ async def test_a_job_waits_for_its_implicit_name_while_the_other_jobs_run(world:
     await asyncio.wait([waiting])
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_of_three_programs_that_start_together_one_at_a_time_has_the_name(
     world: World,

@@ -28,7 +28,6 @@ HOSTS = ("w1", "w2", "w3", "w4", "w5")
 JOBS = [f"job-{number}" for number in range(12)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("duration_s", [0, 3])
 @simulate(seeds=1)
 async def test_a_job_stays_with_its_worker_and_a_run_takes_four_writes(
@@ -44,7 +43,6 @@ async def test_a_job_stays_with_its_worker_and_a_run_takes_four_writes(
     assert workers.hosts["report"] == ["w1"] * 4
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_jobs_of_the_first_worker_spread_when_others_arrive_and_then_stay(
     world: World,
@@ -60,7 +58,6 @@ async def test_the_jobs_of_the_first_worker_spread_when_others_arrive_and_then_s
     assert max(map(max, workers.lateness.values())) < 0.5
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("options", "late_s"), [({}, STEP_IN_S), ({"max_delay": 1}, 0.25)])
 @simulate(seeds=2)
 async def test_one_worker_steps_in_for_a_dead_one_that_is_still_registered(
@@ -94,7 +91,6 @@ async def test_a_job_leaves_the_worker_on_which_it_fails(world: World) -> None:
     assert (await workers.operator.jobs.runs("report"))[-1].outcome is RunOutcome.DONE
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_a_job_stays_with_its_worker_through_an_outage(world: World) -> None:
     workers = Workers(world)
@@ -111,7 +107,6 @@ async def test_a_job_stays_with_its_worker_through_an_outage(world: World) -> No
     assert hosts[0] == hosts[1]
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_a_worker_whose_registration_keeps_expiring_still_takes_a_job_over(
     world: World,
@@ -155,7 +150,6 @@ def singletons(workers: Workers, *hosts: str, does: str = "hang") -> list[str]:
     return starts
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("does", ["hang", "return"])
 @simulate(seeds=1)
 async def test_the_standby_workers_of_a_singleton_hold_no_lease_for_it(
@@ -171,7 +165,6 @@ async def test_the_standby_workers_of_a_singleton_hold_no_lease_for_it(
     assert (len(await workers.operator.locks()), len(starts)) == (1, 1)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_only_two_workers_queue_however_late_a_run_is(world: World) -> None:
     workers = Workers(world)
@@ -182,7 +175,6 @@ async def test_only_two_workers_queue_however_late_a_run_is(world: World) -> Non
         assert len(await workers.operator.locks()) == 1 + 2
 
 
-@pytest.mark.slow
 @simulate(seeds=2)
 async def test_the_last_worker_steps_in_if_all_others_are_dead(world: World) -> None:
     workers = Workers(world)
@@ -209,7 +201,6 @@ async def test_breaking_the_lock_of_a_thread_that_hangs_lets_another_worker_take
         await workers.operator.break_lock("mailer")
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_singleton_that_fails_moves_on_and_nobody_queues_during_its_backoff(
     world: World,
@@ -269,7 +260,6 @@ async def test_a_worker_waits_while_a_live_owner_holds_the_lock_and_no_longer(wo
     assert (state.owner, state.is_held) == ("me", False)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_whose_returned_singleton_was_taken_over_becomes_a_standby(
     world: World,
@@ -328,7 +318,6 @@ def test_workers_step_in_one_after_another_within_two_steps(count: int) -> None:
     assert steps == sorted(set(steps))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("options", "late_s"), [({}, 2 * STEP_IN_S), ({"max_delay": 1}, 0.5)])
 @simulate(seeds=1)
 async def test_the_only_survivor_of_many_workers_starts_every_run_in_time(
@@ -346,7 +335,6 @@ async def test_the_only_survivor_of_many_workers_starts_every_run_in_time(
     assert max(map(max, workers.lateness.values())) < late_s + 0.2
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_standby_on_postgresql_polls_less_than_once_for_each_run_and_never_queues(
     world: World,
@@ -413,7 +401,6 @@ async def test_triggers_and_retries_reach_other_workers_on_postgresql_at_once(wo
     assert first == third != second
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_that_start_long_after_the_scheduled_time_still_take_turns(
     world: World,

@@ -43,7 +43,6 @@ async def schedules(client: AsyncClient) -> dict[str, tuple[str, int | None]]:
     return {job.name: (job.schedule, job.workers) for job in await client.jobs.list()}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_has_one_lease_and_one_watch_and_an_idle_job_costs_nothing(
     world: World,
@@ -80,7 +79,6 @@ async def test_the_registration_expires_with_the_shortest_ttl(world: World) -> N
     assert {job.workers for job in await workers.operator.jobs.list()} == {0}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_that_start_together_do_not_all_write_the_definitions(world: World) -> None:
     workers = Workers(world)
@@ -92,7 +90,6 @@ async def test_workers_that_start_together_do_not_all_write_the_definitions(worl
     assert {job.workers for job in await workers.operator.jobs.list()} == {8}
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_a_dead_worker_of_the_same_version_does_not_keep_a_rollback_waiting(
     world: World,
@@ -163,7 +160,6 @@ async def worker(token: str, jobs: str, period_s: float) -> AsyncIterator[AsyncC
         yield client
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_user_with_several_prefixes_deploys_and_rolls_back(world: World) -> None:
     async with start_secured(world) as root:
@@ -181,7 +177,6 @@ async def test_a_user_with_several_prefixes_deploys_and_rolls_back(world: World)
                 await client.run()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_does_not_act_on_a_watch_that_is_ahead_of_another(world: World) -> None:
     async def lagging(self: registration.Registration, prefix: bytes) -> None:
@@ -197,7 +192,6 @@ async def test_a_worker_does_not_act_on_a_watch_that_is_ahead_of_another(world: 
         assert state.version == 2  # created, and redefined once
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_that_a_user_may_not_see_are_unknown_and_not_absent(world: World) -> None:
     async with start_secured(world) as root:

@@ -8,8 +8,6 @@ from collections.abc import Iterable
 from typing import Any
 from unittest import mock
 
-import pytest
-
 from quorate._util import clock
 from quorate.recipes.jobs.fleet.placement import Placement
 from quorate.recipes.jobs.fleet.throttle import (
@@ -97,7 +95,6 @@ async def test_an_interrupted_check_returns_at_once_and_gives_up_its_place(world
     assert await checks.rounds([1, 2]) == {ROUND_S: 2}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_workers_catch_up_although_one_pass_over_the_jobs_takes_longer_than_the_ttl(
     world: World,

@@ -33,7 +33,6 @@ from support.system.simulated import ENDPOINTS, start_replicas
 from support.waiting import eventually
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_paused_job_skips_its_times_but_can_be_triggered(world: World) -> None:
     office = Office(world)
@@ -53,7 +52,6 @@ async def test_a_paused_job_skips_its_times_but_can_be_triggered(world: World) -
     assert_one_outcome_each(records)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None:
     with (
@@ -75,7 +73,6 @@ async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None
         await office.operator.jobs.trigger("report")
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None:
     start_replicas(world)
@@ -112,7 +109,6 @@ async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None
     assert {each.outcome for each in records} == {RunOutcome.DONE}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_times_before_and_after_a_pause_are_not_skipped_in_one_record(world: World) -> None:
     office = Office(world, lambda _: asyncio.sleep(7.5 * PERIOD_S * (len(office.started) == 1)))

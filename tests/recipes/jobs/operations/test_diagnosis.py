@@ -90,7 +90,6 @@ def recoveries() -> Iterator[Any]:
         ]
 
 
-@pytest.mark.slow
 @each_kind
 @simulate(seeds=1)
 async def test_nothing_recovers_in_an_outage_or_in_the_grace_period_after_it(
@@ -121,7 +120,6 @@ async def test_nothing_recovers_in_an_outage_or_in_the_grace_period_after_it(
         assert (await program.problems("a"), await examine_jobs(program.operator)) == ((), [])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("survives", [False, True])
 @pytest.mark.parametrize("kind", ["singleton", "sharded"])
 @simulate(seeds=1)
@@ -150,7 +148,6 @@ async def test_after_a_failover_only_a_holder_that_has_renewed_its_lock_is_runni
         assert reasons == [HealthReason.GRACE_PERIOD]
 
 
-@pytest.mark.slow
 @each_kind
 @simulate(seeds=1)
 async def test_a_holder_is_named_and_its_release_is_no_recovery_for_a_job_that_then_fails(
@@ -180,7 +177,6 @@ async def test_a_holder_is_named_and_its_release_is_no_recovery_for_a_job_that_t
         assert ((await program.status()).cause, await program.problems("a")) == ("", ())
 
 
-@pytest.mark.slow
 @each_kind
 @simulate(seeds=1)
 async def test_the_pause_of_a_failing_job_is_no_recovery(world: World, kind: str) -> None:

@@ -157,7 +157,6 @@ def test_a_remedy_has_no_option_for_an_empty_namespace() -> None:
     assert job_argument("job", "") == "job"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("moves_s", "is_postponed"), [(3, True), (0, False), (-3, False)])
 @pytest.mark.parametrize("ahead_s", [-1, 20])
 @simulate(seeds=1)

@@ -53,7 +53,6 @@ async def test_a_worker_is_checked_only_while_a_problem_may_begin_or_end(world: 
     assert await it.checks_during(3) == 3
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_idle_job_whose_lock_another_program_takes_is_reported(world: World) -> None:
     """The job's state does not change, so only the worker can tell the monitor."""

@@ -65,7 +65,6 @@ class Flaky:
         return [run.attempt for run in self.calls if run.id == id]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_three_operators_at_once_cause_one_repetition_with_fresh_attempts(
     world: World,
@@ -84,7 +83,6 @@ async def test_three_operators_at_once_cause_one_repetition_with_fresh_attempts(
     assert job.attempts_of(id) == [1, 2, 1]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fails_again", [False, True])
 @simulate(seeds=1)
 async def test_a_lost_response_causes_one_repetition(world: World, fails_again: bool) -> None:
@@ -115,7 +113,6 @@ async def test_a_lost_response_causes_one_repetition(world: World, fails_again: 
         assert job.attempts_of(id) == [1, 1]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_old_run_does_not_set_the_last_success_back(world: World) -> None:
     job = Flaky(world)
@@ -161,7 +158,6 @@ async def test_a_failure_lasts_until_that_run_or_a_later_one_succeeds(
     assert job.attempts_of(second) == [1]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_retries_wait_for_the_end_of_a_pause_and_run_oldest_first(world: World) -> None:
     job = Flaky(world)
@@ -192,7 +188,6 @@ async def test_the_retry_of_a_triggered_run_waits_for_the_end_of_a_pause_too(wor
     assert (await job.office.records())[1].triggered
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_each_time_of_a_record_for_several_can_be_retried_once(world: World) -> None:
     """No worker runs for six periods, so one record stands for the missed times."""
@@ -222,7 +217,6 @@ async def test_each_time_of_a_record_for_several_can_be_retried_once(world: Worl
     assert job.attempts_of(second) == [1]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_run_can_be_retried_until_it_leaves_the_history(world: World) -> None:
     """The history has 100 records, and each period of a pause adds one."""
@@ -236,7 +230,6 @@ async def test_a_run_can_be_retried_until_it_leaves_the_history(world: World) ->
     assert await job.jobs.retry("report", oldest) == oldest
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_earlier_success_does_not_hide_a_failure_that_has_left_the_history(
     world: World,
@@ -293,7 +286,6 @@ async def test_a_former_holders_error_is_no_failed_run(world: World) -> None:
             await jobs.retry("report", id)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_mistaken_request_changes_nothing(world: World) -> None:
     job = Flaky(world, period_s=NEVER_S, attempts=2, backoff=5)
@@ -314,7 +306,6 @@ async def test_a_mistaken_request_changes_nothing(world: World) -> None:
     assert job.attempts_of(id) == [1, 2]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shards", [0, 1], ids=["singleton", "shard"])
 @simulate(seeds=1)
 async def test_a_former_holders_error_is_not_the_last_run_of_work_that_has_returned(
@@ -346,7 +337,6 @@ async def test_a_former_holders_error_is_not_the_last_run_of_work_that_has_retur
     assert status.last_run.outcome is RunOutcome.DONE
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_only_a_pause_makes_the_doctor_pass_with_a_failed_run(world: World) -> None:
     async def passes() -> bool:
@@ -366,7 +356,6 @@ async def test_only_a_pause_makes_the_doctor_pass_with_a_failed_run(world: World
     assert await passes()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_retry_needs_only_the_permission_to_run_the_job_in_its_namespace(
     world: World,

@@ -15,7 +15,6 @@ from support.simulator import World, simulate
 from support.waiting import eventually
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_failing_job_is_never_shown_as_idle_and_never_without_its_error(
     world: World,
@@ -145,7 +144,6 @@ def test_a_trigger_is_offered_only_if_it_could_start_something(
     assert summary_of(state, **fields).can_trigger == can_trigger
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_long_error_keeps_both_ends_and_shows_where_it_was_cut(world: World) -> None:
     async def work(run: JobRun) -> None:

@@ -13,8 +13,6 @@ from support.recipes.jobs.workers import Workers
 from support.simulator import simulate
 from support.waiting import eventually
 
-pytestmark = pytest.mark.slow
-
 URL = "postgresql://db/shop?failover_grace=15"
 POOL_TIMEOUT = "couldn't get a connection after 30.00 sec"
 

@@ -47,7 +47,6 @@ async def triggered(client: AsyncClient, name: str) -> AsyncIterator[None]:
         yield
 
 
-@pytest.mark.slow
 def test_a_thread_has_wrappers_but_no_context_and_cannot_end_the_program(folder: Path) -> None:
     client = AsyncClient(folder, timeout=60)
     seen: list[object] = []
@@ -123,7 +122,6 @@ def test_a_thread_beyond_its_time_limit_is_visible_and_told_to_stop(folder: Path
     assert "0.05 s" in last_run.reason
 
 
-@pytest.mark.slow
 def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> None:
     client = AsyncClient(folder, timeout=60)
     tokens: list[int] = []

@@ -26,7 +26,6 @@ async def forever(_: JobRun) -> None:
     await asyncio.Event().wait()
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_job_runs_once_for_each_time_even_after_a_timeout_in_a_library(
     world: World,
@@ -41,7 +40,6 @@ async def test_a_job_runs_once_for_each_time_even_after_a_timeout_in_a_library(
     assert office.started == [(office.times[0] + n * PERIOD_S, 1) for n in range(4)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("attempts", [1, 1000])
 @simulate(seeds=2)
 async def test_each_time_gets_one_outcome_whatever_fails(world: World, attempts: int) -> None:
@@ -59,7 +57,6 @@ async def test_each_time_gets_one_outcome_whatever_fails(world: World, attempts:
     assert attempts == 1 or {record.outcome for record in records} == {RunOutcome.DONE}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(world: World) -> None:
     starts: list[float] = []
@@ -121,7 +118,6 @@ async def test_an_error_at_a_shutdown_is_reported_and_announces_the_restart(worl
     assert "cannot close" in record.reason
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("late_s", [3, 12], ids=["while it stops", "after it was left behind"])
 @simulate(seeds=1)
 async def test_an_error_after_a_takeover_gets_a_record_of_its_own(
@@ -173,7 +169,6 @@ async def test_a_shutdown_waits_for_the_report_of_a_call_that_was_left_behind(wo
     assert reported == ["too late"]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: World) -> None:
     office = Office(world, forever)
@@ -186,7 +181,6 @@ async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: Wor
     assert record.worker.startswith(f"{office.hosts[0]}:")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ttl_s", "busy_s", "outage_s", "known_s"),
     [(1, 0, 3, session.SESSION_IDLE_S), (1, 0, 3, 1), (6, 3.5, 9.7, session.SESSION_IDLE_S)],
@@ -219,7 +213,6 @@ async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
     assert {attempt for _, attempt in office.started} == {1}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("catch_up", [0, 2])
 @simulate(seeds=1)
 async def test_missed_times_are_made_up_for_up_to_the_limit(world: World, catch_up: int) -> None:
@@ -236,7 +229,6 @@ async def test_missed_times_are_made_up_for_up_to_the_limit(world: World, catch_
     assert sum(each.count for each in records if each.reason.startswith("missed")) == 4 - catch_up
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_orderly_stop_does_not_use_up_an_attempt(world: World) -> None:
     office = Office(world, lambda _: asyncio.sleep(3))
@@ -263,7 +255,6 @@ async def test_a_run_that_hangs_is_reported(world: World) -> None:
     assert any(event.what.startswith("warning: job 'report'") for event in world.events)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
     office = Office(world, forever)
@@ -273,7 +264,6 @@ async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
     assert record.reason.startswith("TimeoutError")
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_newest_schedule_is_active_from_its_next_time(world: World) -> None:
     office = Office(world)
@@ -298,7 +288,6 @@ async def test_the_newest_schedule_is_active_from_its_next_time(world: World) ->
     assert office.times[-1] > deployed + 9
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_time_that_was_missed_before_a_change_of_schedule_is_not_lost(world: World) -> None:
     office = Office(world)
@@ -311,7 +300,6 @@ async def test_a_time_that_was_missed_before_a_change_of_schedule_is_not_lost(wo
     assert office.times == [office.times[0], office.times[0] + PERIOD_S]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("wrong_s", [1e6, -3600])
 @simulate(seeds=1)
 async def test_a_wrong_clock_on_the_only_worker_has_no_effect(world: World, wrong_s: float) -> None:
@@ -326,7 +314,6 @@ async def test_a_wrong_clock_on_the_only_worker_has_no_effect(world: World, wron
     assert office.times == [office.times[0] + n * PERIOD_S for n in range(5)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("wrong_s", [1e6, 7200, -1e6])
 @simulate(seeds=1)
 async def test_a_job_goes_on_and_repeats_nothing_after_all_clocks_were_wrong(
@@ -343,7 +330,6 @@ async def test_a_job_goes_on_and_repeats_nothing_after_all_clocks_were_wrong(
     assert len(office.times) == len(set(office.times))
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     start_replicas(world)
@@ -362,7 +348,6 @@ async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     assert run.name == "report"
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_default_retries_outlast_a_restart_of_a_database(world: World) -> None:
     async def query(run: JobRun) -> None:
@@ -375,7 +360,6 @@ async def test_the_default_retries_outlast_a_restart_of_a_database(world: World)
     assert [each.outcome for each in await office.records()] == [RunOutcome.DONE]
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_workers_that_start_together_share_one_run_at_start(world: World) -> None:
     office = Office(world)
@@ -392,7 +376,6 @@ async def test_workers_that_start_together_share_one_run_at_start(world: World) 
     assert len(office.started) == 2
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_runs_in_two_namespaces_have_different_ids(world: World) -> None:
     Office(world)
@@ -411,7 +394,6 @@ async def test_runs_in_two_namespaces_have_different_ids(world: World) -> None:
     assert set(oldest) <= set(ids)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_interval_begins_at_its_start_and_all_workers_agree_on_its_jitter(
     world: World,
@@ -429,7 +411,6 @@ async def test_an_interval_begins_at_its_start_and_all_workers_agree_on_its_jitt
     assert (next_time.timestamp() - office.times[0] + 0.001) % PERIOD_S < 0.002
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_run_knows_the_last_one_that_has_succeeded_in_any_worker(world: World) -> None:
     known: list[float | None] = []

@@ -81,7 +81,6 @@ STRIKES: dict[str, tuple[Callable[[Host], None], Callable[[Host], None]]] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strike", STRIKES)
 @simulate(seeds=3)
 async def test_another_worker_takes_over_within_the_ttl(world: World, strike: str) -> None:
@@ -103,7 +102,6 @@ async def test_another_worker_takes_over_within_the_ttl(world: World, strike: st
     assert workers.cancelled == ([] if strike == "crash" else [former.name])
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_a_function_that_raises_is_restarted_after_growing_pauses(world: World) -> None:
     start_replicas(world)
@@ -120,7 +118,6 @@ async def test_a_function_that_raises_is_restarted_after_growing_pauses(world: W
     assert all(2**n / 2 <= pause < 2**n + 0.5 for n, pause in enumerate(pauses))
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_once(
     world: World,
@@ -138,7 +135,6 @@ async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_on
     assert 2 < len(starts) < 8
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backoff(
     world: World,
@@ -159,7 +155,6 @@ async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backof
     assert [problem.reason for problem in problems] == [HealthReason.LOCK_LOST]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: World) -> None:
     """The error is the same as for a cancelled task, but the worker was not cancelled."""
@@ -177,7 +172,6 @@ async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: Wor
     assert len(starts) > 1
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_is_restarted_after_a_timeout_in_a_library(world: World) -> None:
     start_replicas(world)
@@ -192,7 +186,6 @@ async def test_a_function_is_restarted_after_a_timeout_in_a_library(world: World
     assert len(starts) > 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("ttl", "outage_s"), [(10.0, 20), (TTL_S, 2.5)])
 @simulate(seeds=2)
 async def test_a_function_that_returned_runs_in_no_other_worker(
@@ -223,7 +216,6 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
     assert len(set(starts)) == 2
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_function_that_blocks_for_three_times_its_ttl_keeps_its_lock(world: World) -> None:
     start_replicas(world)

@@ -554,7 +554,6 @@ def after_first_acquire(action: Callable[[ClientCore], Awaitable[object]]) -> It
         yield
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_that_has_lost_the_lock_does_not_use_up_an_attempt(world: World) -> None:
     office = Office(world)
@@ -569,7 +568,6 @@ async def test_a_worker_that_has_lost_the_lock_does_not_use_up_an_attempt(world:
     assert {record.outcome for record in await office.records()} == {RunOutcome.DONE}
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_does_not_take_a_run_from_a_later_holder(world: World) -> None:
     """The worker still believes in its lease, as after an eviction that it has not heard of."""

@@ -30,7 +30,6 @@ async def running_fleet(world: World) -> Fleet:
     return fleet
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_the_lock_of_the_job_is_free_only_when_its_shards_have_stopped(world: World) -> None:
     """A singleton of another deployment knows nothing but this lock, and neither does a script."""

@@ -53,7 +53,6 @@ def layout_token(run: ShardRun) -> int:
     return layout.token
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_with_256_shards_and_20_workers_an_event_moves_at_most_14(world: World) -> None:
     """Each worker has 12 or 13 shards. A 21st needs 12, and a crash frees one worker's share."""
@@ -98,7 +97,6 @@ async def test_idle_shards_write_nothing(world: World) -> None:
     assert (fleet.loads, (await fleet.operator.info()).revision) == ([2, 2], before)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing(
     world: World,
@@ -122,7 +120,6 @@ async def test_a_worker_that_takes_nothing_interrupts_nobody_and_orphans_nothing
         assert fleet.loads == [6]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_shard_that_fails_everywhere_backs_off_and_is_reported(world: World) -> None:
     """Shard 1 fails at once, and changes its worker after each failure but the first. Each worker
@@ -203,7 +200,6 @@ async def test_a_pause_outlasts_a_change_of_the_number_and_forget_leaves_no_key(
     assert await fleet.operator.range(prefix="quorate/") == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [(4, 6), (6, 4), (0, 4), (4, 0)])
 def test_another_number_starts_only_after_all_shards_of_the_former_have_stopped(
     old: int, new: int
@@ -256,7 +252,6 @@ async def test_a_shard_looks_for_another_number_after_it_has_got_its_lock(world:
     assert not fleet.clients["a"].health().problems
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_all_shards_share_one_layout_which_rises_with_the_number_the_store_and_a_pause(
     world: World,
@@ -352,7 +347,6 @@ def test_a_sharded_job_that_cannot_work_is_rejected_when_it_is_defined(
         AsyncClient("127.0.0.1:1").sharded(name, shards=shards)(function)
 
 
-@pytest.mark.slow
 def test_a_role_needs_the_job_and_the_names_below_it(tmp_path: Path) -> None:
     """With only the job's name, a worker is told what it lacks, and a viewer does not see 0.
     With both, it may also note that a shard has returned, as shard 0 does."""

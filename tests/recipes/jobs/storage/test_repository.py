@@ -74,7 +74,6 @@ def test_a_record_that_has_been_deleted_is_left_out() -> None:
     assert store.records == []
 
 
-@pytest.mark.slow
 def test_a_store_that_keeps_fewer_records_drops_those_of_the_store_that_it_came_from() -> None:
     store = MemoryStore(JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0))
 

@@ -53,7 +53,6 @@ def test_a_correction_is_reused_for_a_minute_unless_the_clock_is_set() -> None:
     assert comparisons_at(66, set_by_s=3600) == 4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("wrong_s", [0, 3600])
 @simulate(seeds=1)
 async def test_attempts_do_not_connect_to_the_replicas_while_all_clocks_agree(
@@ -85,7 +84,6 @@ def test_clocks_that_agreed_are_compared_again_after_an_hour() -> None:
     assert counts == [1, 1, 2]
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_worker_whose_clocks_stood_still_does_not_rewind_the_job(world: World) -> None:
     office = Office(world)

@@ -48,7 +48,6 @@ async def numbers(connection: Any) -> list[int]:
     return sorted(number for (number,) in await adapt(connection).fetch("SELECT * FROM ledger"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fenced", [True, False], ids=["fenced", "control"])
 @pytest.mark.parametrize(("name", "pause"), MATRIX)
 def test_a_paused_holder_doubles_a_row_unless_it_is_fenced(
@@ -85,7 +84,6 @@ def test_a_paused_holder_doubles_a_row_unless_it_is_fenced(
         assert outcome == (REFUSED, [1, 2])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", driver_cases(["psycopg", "pymysql", "pymysql-mysql"]))
 def test_the_successor_of_a_holder_that_stays_paused_ends_its_transaction(
     name: str, endpoint: str, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch

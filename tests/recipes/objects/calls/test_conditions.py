@@ -195,7 +195,6 @@ class Waiters:
             waiter.cancel()
 
 
-@pytest.mark.slow
 @settings(max_examples=settings().max_examples // 4)
 @given(steps=st.lists(STEPS, min_size=4, max_size=12), is_cached=st.booleans())
 @example(steps=[(name, 1, 2, "entry") for name in CHANGES] * 2, is_cached=True)

@@ -44,7 +44,6 @@ async def pay_once(key: object, where: Any = None, ttl: float | None = None) -> 
         return await pay(bank, key)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", PACING_STORES)
 @simulate(seeds=1)
 async def test_a_host_whose_clock_is_wrong_neither_ends_nor_prolongs_keys(world: World, store: str):
@@ -65,7 +64,6 @@ async def test_a_host_whose_clock_is_wrong_neither_ends_nor_prolongs_keys(world:
         assert await world.host("behind").run(pay_all, 3) == [4, 5, 6]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_clock_that_is_set_while_an_object_is_open_ends_no_key(site: Site) -> None:
     """The collector of the copy runs within 30 seconds."""
@@ -78,7 +76,6 @@ async def test_a_clock_that_is_set_while_an_object_is_open_ends_no_key(site: Sit
     assert await pay(bank, "old") == 1
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_sweep_from_a_host_whose_clock_is_ahead_deletes_no_key(site: Site) -> None:
     """The sweeping program has opened no object. Its put finds the store 70 % full."""
@@ -91,7 +88,6 @@ async def test_a_sweep_from_a_host_whose_clock_is_ahead_deletes_no_key(site: Sit
     assert (await site.count("log/entries/"), await pay_once("key")) == (0, 1)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_host_whose_clocks_run_fast_asks_the_store_before_it_deletes(site: Site) -> None:
     """The other key has 100 s to live. After 20 s, this host believes that 400 s have passed."""
@@ -112,7 +108,6 @@ async def stand_still(site: Site, seconds: float) -> None:
     clocks.drift(1)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_paused_host_reads_the_clock_when_it_reconnects(site: Site) -> None:
     """By the host's reckoning, keys of 10 s would have expired before they are stored."""
@@ -126,7 +121,6 @@ async def test_a_paused_host_reads_the_clock_when_it_reconnects(site: Site) -> N
     assert await site.world.host("right").run(pay_once, "after") == 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_paused_host_reads_the_clock_when_its_own_is_corrected(site: Site) -> None:
     """The connection has survived the pause. The collector notices the step within 30 seconds."""
@@ -138,7 +132,6 @@ async def test_a_paused_host_reads_the_clock_when_its_own_is_corrected(site: Sit
     assert await pay(bank, "key") == await site.world.host("right").run(pay_once, "key") == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("wrong_s", [-WEEKEND_S, WEEKEND_S])
 @simulate(seeds=1)
 async def test_one_replica_whose_clock_is_wrong_ends_no_key(world: World, wrong_s: int) -> None:
@@ -175,7 +168,6 @@ async def test_a_client_with_one_endpoint_asks_the_other_members_too(world: Worl
     assert await app.run(pay_after_failure) == 3
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["paxos", "pbft", "pbft with an operator"])
 @simulate(seeds=1)
 async def test_one_faulty_replica_neither_ends_keys_nor_delays_a_program(
@@ -288,7 +280,6 @@ async def test_a_copy_that_is_closed_after_one_call_deletes_expired_keys(site: S
     assert sizes[1] < 1.5 * sizes[0]
 
 
-@pytest.mark.slow
 def test_a_frozen_clock_is_not_rejected_and_expires_no_key(tmp_path) -> None:
     """The store runs in a process of its own, and no fixture of `quorate.testing` is active."""
 

@@ -41,7 +41,6 @@ def runner_of(kind: type = Script) -> Runner:
 LARGE = "x" * CACHED_FIELD_BYTES
 
 
-@pytest.mark.slow
 @on_site
 async def test_results_and_exceptions_do_not_alias_the_state(site: Site) -> None:
     def complain(state: Script) -> None:

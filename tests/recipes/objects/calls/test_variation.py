@@ -333,7 +333,6 @@ async def test_a_tentative_state_gives_up_the_id_that_it_has_made(site):
     assert await laptop.read_tentative(value_of) == stored
 
 
-@pytest.mark.slow
 def test_threads_store_a_value_and_a_reader_that_may_not_write_is_told_what_to_do(tmp_path):
     """A blocking read of a loaded copy runs in its caller's thread, which cannot store anything."""
     old, new = VARYING["a random default"]

@@ -4,8 +4,6 @@ import asyncio
 import dataclasses
 import time
 
-import pytest
-
 import quorate
 from support.simulator import World, simulate, start_service
 
@@ -23,7 +21,6 @@ class Tickets:
         return self.sold
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_an_overloaded_object_keeps_committing_when_its_store_slows_down(
     world: World,

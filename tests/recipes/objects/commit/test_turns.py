@@ -63,7 +63,6 @@ async def take_place(
     return call
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_distant_writer_does_not_starve(site: Site) -> None:
     async def call_until_done(bank: Any) -> None:
@@ -79,7 +78,6 @@ async def test_a_distant_writer_does_not_starve(site: Site) -> None:
     assert site.world.now - began_at < 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_distant_writer_that_uses_another_item_in_each_run_does_not_starve(
     site: Site,
@@ -101,7 +99,6 @@ async def test_a_distant_writer_that_uses_another_item_in_each_run_does_not_star
     assert len(keys) <= turns.EXACT_INTENTS + 3
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_paused_writer_loses_its_place_and_commits_later(site: Site) -> None:
     paused, other = await site.open(), await site.open()
@@ -111,7 +108,6 @@ async def test_a_paused_writer_loses_its_place_and_commits_later(site: Site) -> 
     assert await call == 102
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_dead_writer_with_a_long_timeout_expires_within_one_call(site: Site) -> None:
     site.patch(turns, "TIMEOUT_MIN_S", 100)
@@ -183,7 +179,6 @@ def test_a_writer_that_has_read_much_has_a_short_intent(monkeypatch: pytest.Monk
     assert mine.request(None, reads | {WHOLE_OBJECT: FieldRead(0)}).intent == {WHOLE_OBJECT: None}
 
 
-@pytest.mark.slow
 @on_site
 async def test_busy_writers_need_one_entry_for_each_call_and_leave_the_queue(site: Site) -> None:
     banks = [await site.open() for _ in range(3)]
@@ -195,7 +190,6 @@ async def test_busy_writers_need_one_entry_for_each_call_and_leave_the_queue(sit
     assert not copy_of(banks[0]).document.queue
 
 
-@pytest.mark.slow
 @on_site
 async def test_constant_conflicts_cause_one_warning(site: Site) -> None:
     warnings: list[str] = []
@@ -226,7 +220,6 @@ def test_a_writer_takes_no_place_in_advance_if_its_only_competitor_is_dead() -> 
     assert not mine.should_queue_again()
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_writer_keeps_its_place_for_a_call_that_follows_at_once(site: Site) -> None:
     site.patch(turns.Turns, "should_queue_again", lambda _: True)

@@ -107,7 +107,6 @@ class Usage:
 # Step 1: keys lose their results.
 
 
-@pytest.mark.slow
 @on_site
 async def test_steady_calls_lose_old_results_and_never_run_again(site: Site) -> None:
     """The results of 160 calls, one per minute, exceed the quota. A quarter of 75 % of the quota
@@ -203,7 +202,6 @@ async def test_a_copy_that_closes_before_its_collector_runs_discards_old_results
     assert await sell(await site.open(Till), "old") == GONE
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_background_sweep_keeps_young_results_and_returns_for_them(site: Site) -> None:
     """The result exhausts the room, but no call needs it. The object has no log to free."""
@@ -243,7 +241,6 @@ async def test_other_data_makes_room_short_and_recent_results_stay(site: Site) -
         assert reasons_of(site.client) == warnings
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_sweep_takes_only_the_results_of_default_keys(site: Site) -> None:
     """No process has these objects open, so the sweep of another object's call must find them."""
@@ -257,7 +254,6 @@ async def test_a_sweep_takes_only_the_results_of_default_keys(site: Site) -> Non
     assert await sell_many(site.client.replicated("default", Till), range(2)) == [GONE, GONE]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_background_sweep_loads_an_object_again_only_when_its_results_have_aged(site: Site):
     await site.client.put("other", bytes(QUOTA_BYTES))
@@ -273,7 +269,6 @@ async def test_a_background_sweep_loads_an_object_again_only_when_its_results_ha
             assert (load.call_count, await sell(till, 0)) == (loads, result)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_program_that_exits_after_one_call_discards_old_results(site: Site) -> None:
     """Thirty results are a fifth of the quota, so the store does not report low space."""
@@ -286,7 +281,6 @@ async def test_a_program_that_exits_after_one_call_discards_old_results(site: Si
     assert await sell(site.client.replicated("till", Till), 0) == GONE
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_chosen_key_keeps_its_result_in_a_table_of_default_keys(site: Site) -> None:
     """A chosen time can happen to end together with the default keys, which the patch forces."""
@@ -354,7 +348,6 @@ async def test_etcd_is_asked_again_and_not_swept_before_a_key_is_rejected(site: 
     assert usage.prefixes == [site.log.prefix, b""]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_burst_gives_up_recent_results_instead_of_filling_the_store(site: Site) -> None:
     """The results of one batch of 200 calls would exceed the quota, and their hashes fit."""
@@ -367,7 +360,6 @@ async def test_a_burst_gives_up_recent_results_instead_of_filling_the_store(site
     assert [await sell(till, 0), await sell(till, sales.index(200))] == [GONE, 200]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_new_key_takes_the_room_of_the_results_of_other_objects(site: Site) -> None:
     for name in "abcd":
@@ -379,7 +371,6 @@ async def test_a_new_key_takes_the_room_of_the_results_of_other_objects(site: Si
     assert await sell(till, "new") == 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_too_many_hashes_stop_only_new_keys_until_the_time_is_shorter(site: Site) -> None:
     """With a quota of 200 kB, keys have about 70 kB, which 500 calls per hour fill in ten hours.
@@ -416,7 +407,6 @@ async def test_too_many_hashes_stop_only_new_keys_until_the_time_is_shorter(site
     assert reasons_of(site.client) == []
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_shorter_time_frees_no_hash_while_there_is_room(site: Site) -> None:
     """Two programs share an object. The one with the default time relies on it."""
@@ -429,7 +419,6 @@ async def test_a_shorter_time_frees_no_hash_while_there_is_room(site: Site) -> N
     assert await sell(default, 0) == GONE
 
 
-@pytest.mark.slow
 @on_site
 async def test_keys_with_a_chosen_time_keep_their_results_and_leave_room(site: Site) -> None:
     """Two fifths of 90 % of the quota hold 53 results, and the 54th exceeds that."""
@@ -477,7 +466,6 @@ def test_a_shorter_time_is_not_offered_where_it_frees_no_room(ttls, used_share, 
     on_site(work)(monkeypatch)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_warning_outlives_its_copy_by_an_hour_and_other_objects_do_not_end_it(site: Site):
     await site.client.set_limits(quota_bytes=QUOTA_BYTES)

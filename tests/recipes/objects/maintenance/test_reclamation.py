@@ -532,7 +532,6 @@ async def test_the_store_stays_level_under_idempotent_calls(site: Site) -> None:
     assert max(await longevity.day(site.client, 4, 3)) < 150 * longevity.RECEIPT_BYTES
 
 
-@pytest.mark.slow
 def test_a_real_process_migrates_beside_workers_of_the_old_release(tmp_path: Path) -> None:
     where = str(tmp_path / "store")
     asyncio.run(longevity.migration(where, 100, is_killed=False))
@@ -569,7 +568,6 @@ async def test_a_call_repeats_its_sweep_if_the_background_has_finished_it(site: 
     assert await reclaim(site.log.core, 5, reclamation.Urgency.FULL_STORE)
 
 
-@pytest.mark.slow
 @on_site
 async def test_only_a_full_store_repeats_a_successful_sweep_at_once(site: Site) -> None:
     """Other calls go on while new keys are rejected, so those sweeps would never end."""
@@ -581,7 +579,6 @@ async def test_only_a_full_store_repeats_a_successful_sweep_at_once(site: Site) 
         assert results == [True, urgency is reclamation.Urgency.FULL_STORE]
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_background_sweep_uses_the_reserve_only_if_the_store_has_one(site: Site) -> None:
     """etcd has none, so the snapshot would raise its alarm."""
@@ -635,7 +632,6 @@ async def test_a_waiting_writer_without_parts_is_not_garbage(site: Site) -> None
     assert document.expiries() == ()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("urgency", "others"),
     [

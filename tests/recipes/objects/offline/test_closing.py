@@ -32,7 +32,6 @@ async def deposit_and_exit(world: World, where: Any, *, closes_object: bool = Tr
     return world.now - began_at
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("where", "delay_s", "closes_object"),
     [(ENDPOINTS, 0.01, True), (ENDPOINTS, 0.01, False), (ENDPOINTS, 0.2, True), (ETCD, 0.01, True)],
@@ -70,7 +69,6 @@ async def test_a_short_program_without_a_network_exits_quickly(
         assert await deposit_and_exit(world, where) < limit_s
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "arguments"), [("call", ()), ("call_tentative", ()), ("call_idempotent", ("key",))]
 )

@@ -99,7 +99,6 @@ def test_an_address_includes_the_database_but_no_password_or_order_of_hosts():
     assert [address == production for address in others] == [True, False, False]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_moved", [False, True])
 def test_a_restored_copy_gets_pending_calls_only_after_a_confirmation(tmp_path, has_moved):
     laptop, backup = tmp_path / "laptop", str(tmp_path / "backup")

@@ -171,7 +171,6 @@ print(fork(save_and_die)(), run_early_child(), len(CallJournal(directory, "bank"
 """
 
 
-@pytest.mark.slow
 def test_a_child_neither_uses_nor_closes_a_directory_that_was_open_at_its_fork(
     tmp_path: Path,
 ) -> None:

@@ -14,8 +14,6 @@ from quorate.recipes.objects.offline.tentative import TentativeLog
 from support.simulator import run_seed, simulate
 from support.system.patches import Patch, nothing, patched, replaced_by
 
-pytestmark = pytest.mark.slow
-
 
 def test_the_properties_of_bayou_hold_under_faults() -> None:
     assert [run.result for run in simulate(seeded.scenario, seeds=6)] == [set()] * 6

@@ -128,7 +128,6 @@ async def test_a_call_fails_if_the_copy_is_closed_just_before_it_is_sent(site: S
         await asyncio.wait_for(room.call(Room.book, "ada", 9), 60)
 
 
-@pytest.mark.slow
 @on_site
 async def test_offline_calls_are_merged_and_their_outcomes_outlive_restarts(site: Site) -> None:
     room = await offline_room(site)
@@ -170,7 +169,6 @@ async def test_offline_calls_are_merged_and_their_outcomes_outlive_restarts(site
             await room.wait_committed(number)
 
 
-@pytest.mark.slow
 @on_site
 async def test_what_was_read_or_called_survives_a_kill(site: Site) -> None:
     other = await site.open(Room)
@@ -192,7 +190,6 @@ async def test_what_was_read_or_called_survives_a_kill(site: Site) -> None:
         await room.close()
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: Site) -> None:
     folder = site.world.host("app").directory
@@ -229,7 +226,6 @@ async def test_a_shared_or_copied_directory_is_an_error_and_loses_no_call(site: 
     assert not copy_of(clone)._journal.is_dirty
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_call_that_cannot_be_saved_is_not_sent(site: Site) -> None:
     def fail(*_: object) -> None:
@@ -270,7 +266,6 @@ async def test_an_ordinary_call_follows_the_tentative_ones(site: Site) -> None:
     assert await room.call(Room.book, "bob", 9, 10) == 10
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_slow_rebuild_is_postponed_but_not_after_a_committed_read(site: Site) -> None:
     other, room = await site.open(Room), await open_room(site, online=True)
@@ -332,7 +327,6 @@ async def test_forgetting_is_durable_and_the_calls_of_others_share_a_write(site:
     assert write.call_count == 2
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_full_store_keeps_calls_tentative_and_is_reported_until_it_has_room(
     site: Site,
@@ -441,7 +435,6 @@ def test_an_attempt_in_doubt_counts_once_with_the_result_that_has_committed(
     on_site(work)(monkeypatch)
 
 
-@pytest.mark.slow
 @on_site
 async def test_a_directory_keeps_its_calls_from_an_object_that_is_not_its_own(site: Site) -> None:
     room = await offline_room(site)
@@ -539,7 +532,6 @@ async def test_a_call_is_not_listed_as_committed_before_its_snapshot_is_saved(si
     assert (await room.wait_committed(1)).result() == 9
 
 
-@pytest.mark.slow
 def test_the_example_moves_a_booking_that_was_made_offline(tmp_path: Path) -> None:
     def rooms(store: str, *words: str) -> str:
         command = [sys.executable, ROOT / "examples/meeting_rooms/rooms.py", *words]
@@ -586,7 +578,6 @@ async def test_a_call_that_is_always_interrupted_is_reported_and_sends_nothing(s
     assert await site.count("log/entries/") == 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("command_s", "entries"), [(0, 1), (2 * SLICE_S, 3)])
 def test_pending_calls_share_an_entry_unless_the_event_loop_must_run_between_them(
     command_s: float, entries: int, monkeypatch: pytest.MonkeyPatch

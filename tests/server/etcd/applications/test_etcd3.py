@@ -8,7 +8,7 @@ from quorate import LocalCluster
 from support.meta.source import ROOT
 from support.waiting import HANG_S
 
-pytestmark = [pytest.mark.slow, pytest.mark.nightly]
+pytestmark = [pytest.mark.external, pytest.mark.nightly]
 
 PROGRAM = ROOT / "build/etcd-clients/put_and_close.js"
 ATTEMPTS = 20

@@ -15,7 +15,7 @@ from quorate import Compacted, LocalCluster
 from quorate.store.config.certificates import CA_FILE, Authority
 from support.servers.kube_apiserver import KubeApiserver
 
-pytestmark = [pytest.mark.slow, pytest.mark.nightly]
+pytestmark = [pytest.mark.external, pytest.mark.nightly]
 
 WAIT_MAX_S = 180.0
 CONFIG_MAPS = "/api/v1/namespaces/shop/configmaps"

@@ -17,7 +17,7 @@ from support.servers.patroni import LEADER_KEY, TTL_S, Patroni
 from support.servers.server import Database
 from support.waiting import HANG_S, wait_until
 
-pytestmark = [pytest.mark.slow, pytest.mark.nightly]
+pytestmark = [pytest.mark.external, pytest.mark.nightly]
 
 
 def count_rows(server: Patroni) -> int | None:

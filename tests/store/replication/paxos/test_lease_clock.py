@@ -71,7 +71,6 @@ async def leader_among(world: World, endpoints: Sequence[str]) -> Host:
         await asyncio.sleep(0.05)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("first_request", ["read", "write"])
 @pytest.mark.parametrize("snapshots", [False, True])
 def test_the_time_counts_in_which_a_single_replica_is_not_running(
@@ -103,7 +102,6 @@ def test_the_time_counts_in_which_a_single_replica_is_not_running(
     simulate(scenario, seeds=SEEDS)
 
 
-@pytest.mark.slow
 def test_a_reboot_adds_no_more_than_its_duration_and_one_checkpoint() -> None:
     reboots = 5
     down_s = 2.0
@@ -126,7 +124,6 @@ def test_a_reboot_adds_no_more_than_its_duration_and_one_checkpoint() -> None:
     simulate(scenario, seeds=SEEDS)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", [Host.crash, Host.lose_power, Host.pause])
 def test_a_lease_ends_in_a_quiet_cluster_whose_leader_keeps_changing(fault: Any) -> None:
     async def scenario(world: World) -> None:
@@ -147,7 +144,6 @@ def test_a_lease_ends_in_a_quiet_cluster_whose_leader_keeps_changing(fault: Any)
     simulate(scenario, seeds=SEEDS)
 
 
-@pytest.mark.slow
 def test_a_new_leader_does_not_make_up_for_time_that_an_earlier_one_lost() -> None:
     """The others see the store's time fall behind their clocks, while leases are granted by it."""
 

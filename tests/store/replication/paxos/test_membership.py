@@ -123,7 +123,6 @@ async def run(cluster: LocalCluster, port: int) -> tuple[RecordedOperation, ...]
     return recorder.operations()
 
 
-@pytest.mark.slow
 def test_every_member_is_replaced_under_load_and_nothing_is_lost(tmp_path: Path) -> None:
     port = free_port(5)
     with LocalCluster(tmp_path / "data", 3, port) as cluster:
@@ -133,7 +132,6 @@ def test_every_member_is_replaced_under_load_and_nothing_is_lost(tmp_path: Path)
     assert outcome.operations > 100
 
 
-@pytest.mark.slow
 def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> None:
     port = free_port(4)
     with LocalCluster(tmp_path, 3, port) as cluster:
@@ -155,7 +153,6 @@ def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> 
         assert quorate(["put", "colour", "green", *there]) == 0  # through replicas that remember n2
 
 
-@pytest.mark.slow
 def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 3, port=0) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
@@ -166,7 +163,6 @@ def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
         assert leader not in asyncio.run(status(place(cluster, heir).client)).members
 
 
-@pytest.mark.slow
 def test_impossible_changes_of_members_are_rejected(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -201,7 +197,6 @@ def everybody_responds() -> Any:
     return mock.Mock(run=mock.AsyncMock(return_value={"n1", "n2"}))
 
 
-@pytest.mark.slow
 def test_the_response_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
     node = paxos_replicator(config_of())[1]
@@ -221,7 +216,6 @@ def test_the_response_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyP
     assert node.submitted == []
 
 
-@pytest.mark.slow
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     """The files of the other replicas still have the old address."""
     node = paxos_replicator(config_of())[1]

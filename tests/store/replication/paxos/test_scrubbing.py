@@ -78,7 +78,6 @@ async def assert_restart_keeps_all(world: World) -> None:
     assert not [event for event in world.events if event.what.startswith("exits")]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @pytest.mark.parametrize(
     ("suffix", "damage"),
@@ -108,7 +107,6 @@ def test_doctor_has_damage_repaired_and_reports_it(
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=1)
 async def test_damage_is_repaired_unasked_and_reported_for_a_while(world: World) -> None:
@@ -122,7 +120,6 @@ async def test_damage_is_repaired_unasked_and_reported_for_a_while(world: World)
         await assert_restart_keeps_all(world)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=1)
 async def test_files_are_read_no_faster_than_the_limit(world: World) -> None:
@@ -134,7 +131,6 @@ async def test_files_are_read_no_faster_than_the_limit(world: World) -> None:
         assert (await status(ENDPOINTS[0])).scrub.running
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("early_snapshots")
 @simulate(seeds=2)
 async def test_files_that_are_being_replaced_do_not_count_as_damaged(world: World) -> None:
@@ -149,7 +145,6 @@ async def test_files_that_are_being_replaced_do_not_count_as_damaged(world: Worl
 
 
 @pytest.mark.usefixtures("early_snapshots")
-@pytest.mark.slow
 def test_a_real_replica_starts_again_after_doctor_has_found_damage(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, 0) as cluster, cluster.client(timeout=HANG_S) as client:
         for number in range(45):

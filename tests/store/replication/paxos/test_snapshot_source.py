@@ -48,7 +48,6 @@ def on_a_host(test: Callable[[Path], Any]) -> None:
     simulate(scenario, seeds=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["lost", "twice", "late", "restart", "write", "newer snapshot"])
 def test_a_transfer_survives_a_fault_at_each_message(
     fault: str, monkeypatch: pytest.MonkeyPatch

@@ -48,7 +48,6 @@ def on_a_host(program: Callable[[], Any]) -> Any:
     return run.result
 
 
-@pytest.mark.slow
 def test_a_state_is_fetched_through_a_bad_link(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -98,7 +97,6 @@ def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> Non
     assert on_a_host(fetch) >= 1
 
 
-@pytest.mark.slow
 def test_a_new_member_reports_how_much_of_the_snapshot_it_has_copied(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -52,7 +52,6 @@ async def settled(cluster: Replicas, requests: int) -> None:
         await asyncio.sleep(0.005)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("signed", [False, True])
 def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bool) -> None:
     async def body() -> None:
@@ -88,7 +87,6 @@ def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bo
     assert sum(batches >= 4 for batches in executed.values()) >= 2
 
 
-@pytest.mark.slow
 def test_a_client_serves_one_event_loop_after_another(tmp_path: Path) -> None:
     async def body() -> None:
         async with replicas(tmp_path) as cluster:
@@ -100,7 +98,6 @@ def test_a_client_serves_one_event_loop_after_another(tmp_path: Path) -> None:
     run(body())
 
 
-@pytest.mark.slow
 def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path) -> None:
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as one:
@@ -116,7 +113,6 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
     run(body())
 
 
-@pytest.mark.slow
 def test_an_idle_client_closes_its_connections(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -134,7 +130,6 @@ def test_an_idle_client_closes_its_connections(
     run(body())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [4, 7])
 def test_a_request_costs_as_many_messages_as_in_the_paper(
     tmp_path: Path, nodes: int, monkeypatch: pytest.MonkeyPatch
@@ -283,7 +278,6 @@ def test_no_more_is_read_than_fits_in_a_response(tmp_path: Path) -> None:
     assert 0 < read.call_count < 100
 
 
-@pytest.mark.slow
 def test_large_responses_can_be_read_at_once(tmp_path: Path) -> None:
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:
@@ -295,7 +289,6 @@ def test_large_responses_can_be_read_at_once(tmp_path: Path) -> None:
     run(body())
 
 
-@pytest.mark.slow
 def test_values_and_transactions_have_lower_limits_than_under_paxos(tmp_path: Path) -> None:
     most = bytes(size_limits.VALUE_BYTES_MAX)
     huge = bytes(limits.VALUE_BYTES_MAX)
@@ -364,7 +357,6 @@ def test_a_client_that_can_never_connect_says_why_at_once(
         AsyncClient(members)
 
 
-@pytest.mark.slow
 def test_a_program_that_runs_without_assertions_is_rejected_at_once(tmp_path: Path) -> None:
     prepare(tmp_path, 4, 7001, "pbft", signed=False)
     program = f"from quorate import Client; Client({str(tmp_path / 'cluster.toml')!r})"

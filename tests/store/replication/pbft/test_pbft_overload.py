@@ -40,7 +40,6 @@ def slow_links(world: World, delay_s: float = LINK_S) -> None:
             world.link(one, other).delay(delay_s, delay_s)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("load", "writes_min"), [("stalls", 30), ("backlog", 15)])
 def test_a_starved_cluster_settles_in_a_view(load: str, writes_min: int) -> None:
     outcome = run_seed(partial(scenario, protocol="pbft", load=LOADS[load], for_s=30), 0).result
@@ -49,7 +48,6 @@ def test_a_starved_cluster_settles_in_a_view(load: str, writes_min: int) -> None
     assert len(outcome.successes) >= writes_min
 
 
-@pytest.mark.slow
 def test_a_recovered_cluster_fails_over_quickly_again() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         slow_links(world, 1.0)
@@ -66,7 +64,6 @@ def test_a_recovered_cluster_fails_over_quickly_again() -> None:
     simulated(work)
 
 
-@pytest.mark.slow
 def test_a_lease_from_an_old_stamp_lasts_its_ttl() -> None:
     """The primary stamps as early as its extension allows, and later tells the truth."""
 
@@ -110,7 +107,6 @@ def test_a_late_renewal_does_not_shorten_an_extended_lease(tmp_path: Path) -> No
     assert execute(3, KeepAlive(leases.last_id), 0) == 16_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("liar", ["time extended", "feigns delays"])
 def test_a_faulty_replica_cannot_lengthen_the_timeouts_of_a_healthy_cluster(liar: str) -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
@@ -129,7 +125,6 @@ def test_the_adapted_delay_has_a_limit_and_needs_f_plus_1_replicas() -> None:
     assert Delays().observe(CLOCK, "n1", CLOCK.skew_ms, 0) == Delays()
 
 
-@pytest.mark.slow
 def test_a_client_whose_call_timed_out_is_served_by_a_slow_cluster() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("key", "first")
@@ -142,7 +137,6 @@ def test_a_client_whose_call_timed_out_is_served_by_a_slow_cluster() -> None:
     simulated(work)
 
 
-@pytest.mark.slow
 def test_calls_end_at_their_timeouts_and_back_off_while_the_cluster_stalls() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("key", "1")

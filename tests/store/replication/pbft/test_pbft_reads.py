@@ -40,7 +40,6 @@ def test_reads_are_not_ordered() -> None:
     beside_cluster(work)
 
 
-@pytest.mark.slow
 def test_most_reads_stay_unordered_while_others_write() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         async def write() -> None:
@@ -84,13 +83,11 @@ async def read_while_n4_is_stale(
     assert await value_of(client, "k") == b"new"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("liar", [liar for liar in LIARS if liar != "reads_stale"])
 def test_a_client_reads_its_own_writes_under_a_lying_primary(liar: str) -> None:
     beside_cluster(read_own_writes, liars={"n1": LIARS[liar]})
 
 
-@pytest.mark.slow
 def test_a_faulty_replica_and_a_stale_replica_are_too_few_for_a_read() -> None:
     liars = {"n1": LIARS["reads_stale"]}
     beside_cluster(read_while_n4_is_stale, liars=liars)
@@ -98,7 +95,6 @@ def test_a_faulty_replica_and_a_stale_replica_are_too_few_for_a_read() -> None:
         beside_cluster(read_while_n4_is_stale, liars=liars)
 
 
-@pytest.mark.slow
 def test_an_expired_key_is_not_read_while_nothing_can_be_ordered() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("k", "v", ttl=1)

@@ -115,7 +115,6 @@ async def returns(scene: Scene) -> None:
     assert scene.replica("n4").view == scene.replica("n3").view
 
 
-@pytest.mark.slow
 def test_a_replica_that_returns_fetches_only_what_differs() -> None:
     async def script(scene: Scene) -> None:
         await returns(scene)
@@ -135,7 +134,6 @@ def test_a_replica_that_returns_fetches_only_what_differs() -> None:
     play(script)
 
 
-@pytest.mark.slow
 def test_a_replica_with_an_empty_disk_catches_up_while_the_others_take_checkpoints() -> None:
     async def script(scene: Scene) -> None:
         await scene.fill()
@@ -180,7 +178,6 @@ async def outages(scene: Scene) -> None:
         assert len(await scene.client.range(start="k")) == written
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [1, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(2, 40))]
 )
@@ -224,7 +221,6 @@ def test_changes_that_another_version_has_written_are_rejected(table: int, tmp_p
         Archive(tmp_path, mock.Mock()).load()
 
 
-@pytest.mark.slow
 def test_a_replica_repairs_a_damaged_file_by_fetching_what_it_held() -> None:
     async def script(scene: Scene) -> None:
         await scene.fill()
@@ -240,7 +236,6 @@ def test_a_replica_repairs_a_damaged_file_by_fetching_what_it_held() -> None:
     play(script)
 
 
-@pytest.mark.slow
 def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
     async def script(scene: Scene) -> None:
         await scene.fill()
@@ -256,7 +251,6 @@ def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
     play(script)
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("truncates pieces", "sends stale pieces", "withholds pieces")
 @pytest.mark.parametrize("liar", [name for name in LIARS if "pieces" in name or "state" in name])
 def test_a_faulty_replica_cannot_keep_a_replica_from_the_true_state(liar: str) -> None:
@@ -280,7 +274,6 @@ async def emptied(scene: Scene) -> None:
     await scene.caught_up("n4")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [True, False])
 def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None:
     async def script(scene: Scene) -> float:
@@ -297,7 +290,6 @@ def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None
     assert 1 < copies < 5 if guarded else copies > 20
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [True, False])
 def test_a_greedy_replica_gets_only_its_allowance_of_the_log(guarded: bool) -> None:
     async def script(scene: Scene) -> int:

@@ -3,8 +3,6 @@
 import asyncio
 from unittest import mock
 
-import pytest
-
 from quorate import AsyncClient
 from quorate.kernel import Context
 from quorate.protocols.byzantine.pbft.replica import TimedReplica
@@ -41,7 +39,6 @@ def proposes_slowly(server: Server) -> None:
     becomes(server, Slow)
 
 
-@pytest.mark.slow
 def test_a_light_load_does_not_replace_a_correct_primary() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> list[int]:
         slow_links(world, 0.04)

@@ -79,7 +79,6 @@ async def lifetime_s(world: World, cluster: SimulatedCluster, client: AsyncClien
 ABOUT_LEASES = [liar for liar in LIARS if liar != "starves a client"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("liar", ABOUT_LEASES)
 def test_a_lease_ends_in_time_under_a_faulty_replica(liar: str) -> None:
     assert TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
@@ -92,7 +91,6 @@ def test_a_lease_ends_in_time_in_many_seeds(liar: str) -> None:
         assert TTL_S <= simulated(lifetime_s, liar, seed) <= LATEST_S
 
 
-@pytest.mark.slow
 def test_a_primary_that_starves_one_client_is_replaced() -> None:
     async def wait_s(world: World, cluster: SimulatedCluster, victim: AsyncClient) -> float:
         await victim.put("mine", "1")
@@ -114,7 +112,6 @@ def test_a_primary_that_starves_one_client_is_replaced() -> None:
         assert simulated(wait_s, "starves a client") >= 4
 
 
-@pytest.mark.slow
 def test_a_client_cannot_make_one_backup_suspect_the_primary() -> None:
     def for_n2_only(self: Group, ctx: Context, operation: Operation) -> Sealed:
         return ctx.authenticate(operation, ("n2",))
@@ -165,7 +162,6 @@ def test_an_old_request_is_not_executed_again_after_a_quota_evicted_its_session(
     assert executor.machine.revision == 1
 
 
-@pytest.mark.slow
 def test_a_full_table_of_sessions_takes_the_writes_of_a_client_whose_clock_is_right() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         assert [await client.put("key", "value") for _ in range(2)] == [1, 2]
@@ -174,7 +170,6 @@ def test_a_full_table_of_sessions_takes_the_writes_of_a_client_whose_clock_is_ri
         simulated(work)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("silent", [(), ("n2",), ("n2", "n3", "n4")])
 def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
@@ -197,7 +192,6 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
 # Without liars.
 
 
-@pytest.mark.slow
 def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
     """The three batches are the put, the tick, and a new store's first read, which is ordered."""
 
@@ -210,7 +204,6 @@ def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
     simulated(work)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "view", "jump_s"), [("n1", 1, -HOUR_S), ("n3", 0, HOUR_S), ("n3", 0, -HOUR_S)]
 )
@@ -229,7 +222,6 @@ def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
     simulated(work)
 
 
-@pytest.mark.slow
 def test_a_network_slower_than_stated_does_not_stop_the_cluster() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("key", "1")
@@ -240,7 +232,6 @@ def test_a_network_slower_than_stated_does_not_stop_the_cluster() -> None:
     simulated(work)
 
 
-@pytest.mark.slow
 def test_leases_expire_while_all_replicas_are_down() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("short", "", ttl=TTL_S)
@@ -259,7 +250,6 @@ def test_leases_expire_while_all_replicas_are_down() -> None:
     simulated(work)
 
 
-@pytest.mark.slow
 def test_a_lock_is_held_through_a_view_change_and_passes_on_with_a_higher_token() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         tokens = []
@@ -330,7 +320,6 @@ def test_a_schedule_runs_once_for_each_time_under_a_faulty_replica(liar: str) ->
     simulated(work, liar)
 
 
-@pytest.mark.slow
 def test_a_key_with_a_ttl_ends_on_real_sockets_and_clocks(tmp_path: Path) -> None:
     async def body() -> None:
         async with (

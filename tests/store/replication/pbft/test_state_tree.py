@@ -50,7 +50,6 @@ def command(draw: random.Random, store: StateMachine) -> messages.Command:
     return draw.choices(choices, (40, 10, 5, 10, 1, 3, 3, 1, 1, 1))[0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 30))]
 )
@@ -115,7 +114,6 @@ def test_the_users_the_owners_and_the_order_of_sessions_count() -> None:
     assert len({state_tree.tree_of(store.header(), [it]).digest for it in chunks}) == len(chunks)
 
 
-@pytest.mark.slow
 def test_a_checkpoint_hashes_what_has_changed_and_not_the_store() -> None:
     def hashed_bytes(keys: int) -> int:
         store = StateMachine()
@@ -170,7 +168,6 @@ def visit(store: StateMachine, session: int) -> None:
     write(store, 1, OpenSession(), Put(b"key", b"", previous=True), session=session)
 
 
-@pytest.mark.slow
 def test_a_checkpoint_does_not_visit_the_sessions_of_former_clients() -> None:
     def calls(clients: int) -> int:
         store = StateMachine()

@@ -97,7 +97,6 @@ async def test_a_call_keeps_its_oldest_and_newest_attempts_open(
         assert (member.sent, member.most_open) == (6, ATTEMPTS_MAX)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "delays_s", [[6], [LOST] * 5 + [0]], ids=["slow reads", "reads are lost for 9 s"]
 )
@@ -295,7 +294,6 @@ async def test_writes_to_a_silent_member_block_no_other_call(world: World) -> No
         await asyncio.gather(*writes, return_exceptions=True)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_distant_idle_etcd_is_not_throttled(world: World) -> None:
     """A round trip takes 0.1 s. A write with a TTL takes four, which is no sign of load. With 15

@@ -38,7 +38,6 @@ async def next_token(client: quorate.AsyncClient) -> int:
         return lock.token
 
 
-@pytest.mark.slow
 @run
 async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() -> None:
     with Etcd(3) as etcd:
@@ -70,7 +69,6 @@ async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() 
                     await late.put("k/4", "")
 
 
-@pytest.mark.slow
 @run
 async def test_tokens_rise_and_watches_notice_when_etcd_is_restored_or_rebuilt() -> None:
     with Etcd() as etcd:

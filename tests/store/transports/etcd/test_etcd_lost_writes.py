@@ -56,7 +56,6 @@ def rolled_back(etcd: Etcd) -> Iterator[None]:
     member.start()
 
 
-@pytest.mark.slow
 @run
 async def test_a_counter_goes_back_only_after_an_error() -> None:
     """etcd returns to a copy in which the counter is 1, and later loses its volume."""

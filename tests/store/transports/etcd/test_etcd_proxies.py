@@ -280,7 +280,6 @@ async def test_a_watch_through_the_proxy_has_exactly_its_range(
             assert [(await many.next()).events[0].key for _ in range(3)] == [b"k\0", highest, b"k"]
 
 
-@pytest.mark.slow
 @run
 async def test_tokens_rise_when_etcd_is_restored_behind_the_proxy() -> None:
     with Etcd() as etcd, GrpcProxy(etcd) as proxy:

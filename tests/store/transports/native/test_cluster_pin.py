@@ -35,7 +35,6 @@ async def start_both(world: World) -> str:
     return (await status(ENDPOINTS[0])).leader
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_calls_and_watches_stay_with_the_first_cluster_when_its_leader_dies(
     world: World,
@@ -71,7 +70,6 @@ async def test_endpoints_can_name_their_cluster(world: World) -> None:
         assert await client.get("owner") is None
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_relay_to_another_cluster_is_not_used(world: World) -> None:
     leader = await start_both(world)
@@ -84,7 +82,6 @@ async def test_a_relay_to_another_cluster_is_not_used(world: World) -> None:
             assert await client.get("owner") is None  # from the real leader, one of the members
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_members_are_changed_only_if_it_is_clear_in_which_cluster(world: World) -> None:
     await start_both(world)
@@ -118,7 +115,6 @@ def test_clusters_and_folders_with_default_settings_have_different_names(tmp_pat
     assert len({config.cluster for config in clusters + folders}) == 4
 
 
-@pytest.mark.slow
 def test_a_new_cluster_at_the_same_port_is_rejected(tmp_path: Path) -> None:
     with LocalCluster(tmp_path / "first", 1, port=0) as first:
         client = first.client(timeout=HANG_S)

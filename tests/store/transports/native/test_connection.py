@@ -23,7 +23,6 @@ from support.virtual_time import in_virtual_time
 TOKEN = "qrt_" + "1" * 64
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_a_name_that_resolves_slowly_is_still_found(world: World) -> None:
     """All names resolve slowly while the first name server is down."""

@@ -31,7 +31,6 @@ from support.system.failover import recorded_links, suspicions
 from support.system.simulated import ENDPOINTS, NAMES, start_replicas
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_starting_watches_constantly_does_not_hide_a_silent_leader(world: World) -> None:
     start_replicas(world)
@@ -43,7 +42,6 @@ async def test_starting_watches_constantly_does_not_hide_a_silent_leader(world: 
             await asyncio.sleep(0.25)
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_large_writes_over_a_narrow_link_keep_the_lock_and_the_connection(
     world: World,
@@ -56,7 +54,6 @@ async def test_large_writes_over_a_narrow_link_keep_the_lock_and_the_connection(
         assert len(set(await asyncio.gather(*puts))) == 10
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pause_s", [0, 0.001])
 @simulate(seeds=1)
 async def test_large_writes_do_not_make_a_leader_with_narrow_links_seem_silent(
@@ -74,7 +71,6 @@ async def test_large_writes_do_not_make_a_leader_with_narrow_links_seem_silent(
         assert len(set(await asyncio.gather(*puts))) == 60
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_large_writes_do_not_hide_a_silent_leader(world: World) -> None:
     start_replicas(world)

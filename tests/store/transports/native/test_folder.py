@@ -69,7 +69,6 @@ def test_an_empty_directory_overrides_the_guess_unless_it_is_a_failed_mount(tmp_
         AsyncClient(tmp_path / "connection")
 
 
-@pytest.mark.slow
 def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_container(
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],
@@ -103,7 +102,6 @@ def test_the_default_folder_is_announced_when_created_and_warns_once_in_a_contai
     assert levels_logged(KUBERNETES_SERVICE_HOST="10.0.0.1") == [logging.WARNING]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_relative", [True, False])
 def test_a_folder_in_the_environment_is_announced_only_when_it_is_created(
     is_relative: bool,
@@ -122,7 +120,6 @@ def test_a_folder_in_the_environment_is_announced_only_when_it_is_created(
     assert ("relative path" in line) == is_relative
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folder", "namespace", "error"),
     [("stray", "", "ForeignToken"), ("production", "staging", "DELETE FROM quorate_fence")],

@@ -79,7 +79,6 @@ def slow_start(duration_s: float, *, fails: bool = False) -> Any:
     return mock.patch.object(LeaderSearch, "connect", start_and_connect)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("call", CALLS)
 @simulate(seeds=1)
 async def test_each_kind_of_first_call_waits_for_the_start(world: World, call: str) -> None:
@@ -192,7 +191,6 @@ def embedded_replicas(world: World, bootstrap_at_s: float) -> Iterator[None]:
         yield
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("call", sorted(CALLS.keys() - {"lock"}))
 @simulate(seeds=1)
 async def test_a_call_without_a_timeout_waits_for_the_bootstrap_and_says_so_once(

@@ -19,7 +19,6 @@ from support.simulator import World
 from support.system.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
 
 
-@pytest.mark.slow
 def test_a_revocation_that_is_queued_when_the_client_closes_is_sent() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         async with AsyncClient(cluster.members, timeout=WAIT_S) as leaving:

@@ -61,13 +61,11 @@ def small_limits(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(watches, "UNCONFIRMED_BYTES_MAX", UNCONFIRMED_BYTES)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "liar"), list(enumerate(LIARS)))
 def test_a_watch_sees_the_truth_beside_a_faulty_replica(seed: int, liar: str) -> None:
     on_cluster(follow, seed, liar)
 
 
-@pytest.mark.slow
 def test_without_its_guard_a_flood_takes_the_memory_of_the_client() -> None:
     with without("events that nobody confirms are dropped"), pytest.raises(AssertionError):
         on_cluster(follow, list(LIARS).index("floods_with_events"), "floods_with_events")
@@ -111,14 +109,12 @@ async def read_after_changes(world: World, cluster: SimulatedCluster, client: As
     assert [change.revision for change in watch.changes] == [revision]
 
 
-@pytest.mark.slow
 def test_a_read_returns_after_watches_have_all_earlier_changes() -> None:
     on_cluster(read_after_changes, liar="hides_events")
     with without("a read waits for the watches"), pytest.raises(AssertionError):
         on_cluster(read_after_changes, liar="hides_events")
 
 
-@pytest.mark.slow
 def test_a_snapshot_is_of_one_revision_while_others_write() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         async def write() -> None:
@@ -135,7 +131,6 @@ def test_a_snapshot_is_of_one_revision_while_others_write() -> None:
     on_cluster(work, 3, "hides_events")
 
 
-@pytest.mark.slow
 def test_a_watch_survives_lost_links_restarts_and_idle_time(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -166,7 +161,6 @@ def test_a_watch_survives_lost_links_restarts_and_idle_time(
     on_cluster(work)
 
 
-@pytest.mark.slow
 def test_a_watch_ends_if_its_changes_are_compacted_while_it_is_cut_off() -> None:
     async def overwrite(cluster: SimulatedCluster) -> None:
         async with AsyncClient(cluster.members) as writer:
@@ -192,7 +186,6 @@ def test_a_watch_ends_if_its_changes_are_compacted_while_it_is_cut_off() -> None
     on_cluster(work)
 
 
-@pytest.mark.slow
 def test_a_snapshot_may_be_larger_than_the_window(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.undo()
 
@@ -204,7 +197,6 @@ def test_a_snapshot_may_be_larger_than_the_window(monkeypatch: pytest.MonkeyPatc
     on_cluster(work)
 
 
-@pytest.mark.slow
 def test_a_mirror_follows_beside_a_faulty_replica() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("config/colour", "green")

@@ -19,7 +19,6 @@ async def is_locked(program: Program) -> bool:
     return bool(await program(program.client.lock("it").locked))
 
 
-@pytest.mark.slow
 @simulate(seeds=3)
 async def test_each_later_request_of_another_process_sees_the_release(world: World) -> None:
     with database(world, slots=8, can_listen=world.draw.random() < 0.5) as server:

@@ -35,7 +35,6 @@ from support.store.transports.postgres import model
 from support.store.transports.postgres.model import ModelServer, Tables
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "scenario", [seeded.without_loss, seeded.with_failovers, seeded.with_cold_copies]
 )
@@ -169,7 +168,6 @@ async def test_a_write_and_a_read_each_take_one_round_trip(world: World) -> None
         assert server.requests - before == 3
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_writers_share_a_flush(world: World) -> None:
     with database(world) as server:
@@ -213,7 +211,6 @@ async def test_behind_a_pooler_a_watch_polls_at_a_falling_rate(world: World) -> 
             assert (await b(changes.__anext__)).events[0].key == b"x"
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_behind_a_pooler_a_long_queue_keeps_moving(world: World) -> None:
     holds = 0
@@ -522,7 +519,6 @@ async def test_a_free_lock_is_not_reported_as_held_after_a_failover(world: World
         assert await waiting
 
 
-@pytest.mark.slow
 @simulate(seeds=1)
 async def test_only_a_process_without_leases_or_watches_closes_its_connection(world: World) -> None:
     with database(world) as server:

@@ -33,7 +33,6 @@ def test_the_design_is_safe(spec: type[Spec], settings: dict[str, int]) -> None:
     assert {each.verdict for each in result.verdicts} == {Status.HOLDS}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.__name__)
 def test_each_guard_is_needed(mutant: type[Spec]) -> None:
     verdicts = check_spec(mutant()).verdicts

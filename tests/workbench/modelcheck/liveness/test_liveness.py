@@ -84,7 +84,6 @@ def may_stay(graph: Drawn, states: frozenset[int]) -> bool:
     return True
 
 
-@pytest.mark.slow
 @settings(max_examples=400)
 @given(drawn_graphs())
 def test_a_component_is_fair_if_and_only_if_a_fair_run_stays_in_it(graph: Drawn) -> None:
@@ -100,7 +99,6 @@ def test_a_component_is_fair_if_and_only_if_a_fair_run_stays_in_it(graph: Drawn)
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 @settings(max_examples=400)
 @given(drawn_graphs())
 def test_a_cycle_returns_and_takes_every_step_that_is_always_enabled(graph: Drawn) -> None:
@@ -386,7 +384,6 @@ def climbing(top: int, *rounds: str) -> World:
     )
 
 
-@pytest.mark.slow
 def test_a_loop_is_found_although_ballots_grow() -> None:
     verdict = verdict_of(climbing(10**9, "round"), states_max=100)
     assert verdict.verdict == "violated"
@@ -407,7 +404,6 @@ def test_a_protocol_that_depends_on_absolute_rounds_is_rejected() -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_proposers_of_paxos_can_duel_forever() -> None:
     world = build_world("paxos", "duel")
     verdict = next(v for v in check(world, states_max=1_000).verdicts if v.kind == "eventually")

@@ -13,8 +13,6 @@ from quorate.workbench.modelcheck import check
 from support.pins import pin
 from support.workbench.modelcheck.published.board import Board, Way, explore, look, put, ways
 
-pytestmark = pytest.mark.slow
-
 # TCommit: what commit means, without any messages. Gray and Lamport 2006, section 2.
 
 WORKING, PREPARED, COMMITTED, ABORTED = "working", "prepared", "committed", "aborted"

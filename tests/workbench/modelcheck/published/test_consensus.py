@@ -11,8 +11,6 @@ from quorate.workbench.modelcheck import Result
 from support.pins import pin
 from support.workbench.modelcheck.published.board import Board, Way, explore, look, put
 
-pytestmark = pytest.mark.slow
-
 VALUES = ("v1", "v2")
 Quorums = tuple[frozenset[int], ...]
 MAJORITIES: Quorums = (frozenset({0, 1}), frozenset({0, 2}), frozenset({1, 2}))

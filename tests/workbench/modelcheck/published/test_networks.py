@@ -93,14 +93,12 @@ def players(last: int, wire: NodeId | None = None) -> tuple[Actor, ...]:
     return (Player("a", "b", last, True, wire), Player("b", "a", last, False, wire))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("network", [Network.SET, Network.MULTISET])
 def test_ping_pong_without_loss_has_one_run(network: Network) -> None:
     result = check(World(processes=players(5), properties=(), network=network))
     pin("Stateright, published", result, distinct=11)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("last", "published"), [(1, 14), pytest.param(5, 4_094, marks=pytest.mark.nightly)]
 )

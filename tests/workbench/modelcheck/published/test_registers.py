@@ -215,7 +215,6 @@ def replicas(increment: int = 1) -> tuple[Replica, ...]:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("servers", "distinct"), [((SingleCopy("s0"),), 93), (replicas(), 544)], ids=["single", "abd"]
 )

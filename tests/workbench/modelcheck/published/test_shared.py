@@ -4,8 +4,6 @@ queues, after ewd840, SpecifyingSystems/TLC and tcp in tlaplus/Examples."""
 from collections.abc import Iterator
 from itertools import pairwise, product
 
-import pytest
-
 from quorate.kernel import always
 from support.pins import pin
 from support.workbench.modelcheck.published.board import Board, Way, explore, put
@@ -48,7 +46,6 @@ class Termination(Board):
         return not (seen and not self.active[0]) or not any(self.active)
 
 
-@pytest.mark.slow
 def test_termination_is_detected_on_a_ring_of_three() -> None:
     right = always(
         "right", lambda v: all(b.is_right() for b in v.roles(Termination)), reads_actors=True
@@ -192,7 +189,6 @@ class Tcp(Board):
         return any(self.inboxes) or self.states.count("ESTABLISHED") != 1
 
 
-@pytest.mark.slow
 def test_tcp_with_one_active_open() -> None:
     right = always("right", lambda v: all(b.is_right() for b in v.roles(Tcp)), reads_actors=True)
     result, found = explore(Tcp("board"), right)

@@ -6,8 +6,6 @@ so it equals a multiset network. A node does not read its inbox before it has be
 
 from itertools import product
 
-import pytest
-
 from quorate.kernel import (
     Actor,
     Context,
@@ -88,7 +86,6 @@ def ring(initiators: tuple[bool, ...]) -> World:
     )
 
 
-@pytest.mark.slow
 def test_chang_and_roberts_on_a_ring_of_three() -> None:
     # Each choice of initiators is an initial state, and remains visible. Only the smallest one of
     # them discards messages, so remembering them adds no states.

@@ -82,7 +82,6 @@ def test_results_are_the_same_without_tables(fallback: Any) -> None:
         assert findings(check_with(fallback, spec)) == findings(check_with({}, spec)), spec
 
 
-@pytest.mark.slow
 def test_symmetry_is_the_same_without_tables(fallback: Any) -> None:
     result = check_with(fallback, from_gallery("consensus:Voting", ballots=2), symmetry=True)
     assert (result.distinct, result.depth, result.exit_code) == (77, 11, 0)
@@ -148,20 +147,17 @@ def count_calls(name: str) -> tuple[Counter[str], int]:
     return calls, check_spec(Counted()).distinct
 
 
-@pytest.mark.slow
 def test_a_loop_over_all_messages_is_called_once_for_each_state_and_seldom_tracked() -> None:
     calls, states = count_calls("paxos_natural")
     assert calls["tracked"] < states / 10
     assert calls["plain"] <= states
 
 
-@pytest.mark.slow
 def test_a_function_that_reads_little_keeps_its_table() -> None:
     calls, states = count_calls("paxos")
     assert calls.total() < states / 4
 
 
-@pytest.mark.slow
 def test_a_set_with_many_possible_members_gets_no_column_for_each(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -118,7 +118,6 @@ def workers(holds: Any) -> Spec:
     return Workers()
 
 
-@pytest.mark.slow
 def test_symmetry_saves_calls_of_an_invariant() -> None:
     calls = []
     result = check_spec(workers(lambda s: not calls.append(sum(s.phase.values()))), symmetry=True)

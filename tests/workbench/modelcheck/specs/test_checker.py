@@ -326,7 +326,6 @@ class Spelt(Spec):
         return True
 
 
-@pytest.mark.slow
 def test_growing_and_unused_variables_are_named(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -348,7 +347,6 @@ def test_growing_and_unused_variables_are_named(
     assert "Grows.names keeps growing" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_symmetry_counts_orbits_and_rejects_what_is_not_symmetric() -> None:
     voting: Any = spec_in(f"{GALLERY / 'consensus.py'}:Voting")
     result = check_spec(voting(ballots=2), symmetry=True)

@@ -151,7 +151,6 @@ def look(model: Published) -> None:
     "PaxosHowToWinATuringAward/MCPaxosTiny2",
     "CoffeeCan/CoffeeCan100Beans",
 )
-@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS, ids=lambda model: model.source)
 def test_a_specification_has_the_published_size(model: Published) -> None:
     look(model)
@@ -181,7 +180,6 @@ def test_a_published_verdict_depends_on_the_model(
     assert verdicts[violates] == "violated"
 
 
-@pytest.mark.slow
 def test_paxos_does_not_implement_voting_if_proposers_ignore_earlier_votes() -> None:
     paxos: Any = spec_in(f"{GALLERY / 'paxos_refinement.py'}:PaxosImplementsVoting")
 

@@ -134,7 +134,6 @@ def test_a_fault_in_changing_members_is_noticed_in_its_line(fault: str) -> None:
     assert followed([*before, wrong], RAFT(joining=2)).line == len(before) + 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_is_noticed_in_its_line(fault: str) -> None:
     before, right, wrong = FAULTS[fault]
@@ -142,7 +141,6 @@ def test_a_fault_is_noticed_in_its_line(fault: str) -> None:
     assert followed([*before, wrong]).line == len(before) + 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("number", "instead"),
     [

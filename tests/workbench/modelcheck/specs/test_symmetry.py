@@ -38,7 +38,6 @@ def successors(nodes: tuple[str, ...]) -> Spec:
     return Successors()
 
 
-@pytest.mark.slow
 def test_orbits_are_exact_where_many_nodes_have_equal_signatures() -> None:
     # Published: graphs on 5 unlabelled nodes (OEIS A000088), and partitions of 5 (A000041).
     assert check_spec(graphs(names(5)), symmetry=True).distinct == 34

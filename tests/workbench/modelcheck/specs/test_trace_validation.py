@@ -34,7 +34,6 @@ def followed(lines: Iterable[dict[str, Any]], spec: Spec | None = None, **how: A
     return validate_log(RAFT() if spec is None else spec, enumerate(lines, start=1), **how)
 
 
-@pytest.mark.slow
 def test_a_run_of_etcds_raft_is_allowed_by_the_specification() -> None:
     lines = lines_of("etcd_raft.ndjson")
     found = followed(lines)
@@ -44,7 +43,6 @@ def test_a_run_of_etcds_raft_is_allowed_by_the_specification() -> None:
     assert found.lines == len(lines)
 
 
-@pytest.mark.slow
 def test_members_of_etcds_raft_may_change() -> None:
     lines = lines_of("etcd_raft_members.ndjson")
     assert followed(lines, RAFT(joining=2)).exit_code == 0
@@ -105,7 +103,6 @@ CHANGES = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("path", "more"), CHANGES, ids=lambda each: str(each))
 def test_a_changed_line_of_the_trace_is_the_one_that_is_not_allowed(
     path: tuple[str, ...], more: int

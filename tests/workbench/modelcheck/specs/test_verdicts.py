@@ -206,7 +206,6 @@ def test_a_state_just_beyond_the_bound_is_judged_and_the_bound_is_named() -> Non
     assert check_spec(count(within=lambda self: self.n < 9)).cut == 0
 
 
-@pytest.mark.slow
 def test_a_deadlock_is_a_violation_unless_it_is_expected() -> None:
     found = violation(Count())
     assert (found.name, numbers(found)) == ("no deadlock", [0, 1, 2, 3])

@@ -52,7 +52,6 @@ def assert_only_liveness_is_open(result: Result) -> None:
 # Counts.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "participants", [*range(1, 6), *(pytest.param(n, marks=pytest.mark.nightly) for n in (6, 7))]
 )
@@ -116,7 +115,6 @@ PAXOS: list[tuple[str, dict[str, object], Network]] = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.nightly("small-settings4-Network.SET")
 @pytest.mark.parametrize(("name", "settings", "network"), PAXOS)
 def test_orbits_are_those_of_a_naive_search(
@@ -199,7 +197,6 @@ def ring(count: int, *observers: Observer) -> World:
     )
 
 
-@pytest.mark.slow
 def test_symmetry_covers_choices_maps_lazy_fields_and_lists_of_peers() -> None:
     folded = check(ring(3), symmetry=True, crashes=1)
     full = check(ring(3), crashes=1)
@@ -219,7 +216,6 @@ def test_symmetry_covers_choices_maps_lazy_fields_and_lists_of_peers() -> None:
     assert check(ring(3)).distinct == count
 
 
-@pytest.mark.slow
 def test_observers_are_renamed_too() -> None:
     world = ring(3, Firsts("firsts"))
     folded, full = check(world, symmetry=True), check(world)
@@ -266,7 +262,6 @@ def test_symmetry_finds_mutants_in_as_many_steps() -> None:
     assert len(caught) >= 4, caught
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("states", [False, True])
 @pytest.mark.parametrize("who", ["rm1", "rm2", "rm3"])
 def test_a_property_need_not_be_symmetric(who: str, states: bool) -> None:

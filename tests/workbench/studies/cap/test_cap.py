@@ -51,7 +51,6 @@ def test_a_client_that_reads_after_its_write_was_lost_sees_a_violation() -> None
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_the_simulated_stores_agree_with_the_lecture() -> None:
     """Each store keeps or breaks the guarantees that the lecture predicts, in the study's runs."""
     rows = measure(RUNS, Plan()).rows
@@ -62,7 +61,6 @@ LIVE = Plan(calls=24, cut=4, mend=14, reads=9, pace_ms=200)
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_on_real_links_each_store_behaves_as_required() -> None:
     consistent, available, both, voting = map(judged, run(run_all(LIVE, seed=0)))
     for refusing in (consistent, voting):

@@ -18,7 +18,6 @@ class Stranger(Actor):
     """An actor whose process cannot find the module that defines it."""
 
 
-@pytest.mark.slow
 def test_a_world_runs_on_processes_and_its_outputs_satisfy_its_properties(tmp_path: Path) -> None:
     world = build_world("quorum_register", settings={"writers": 1, "readers": 1, "replicas": 2})
     answers = 0
@@ -56,7 +55,6 @@ def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.Monkey
         run(main())
 
 
-@pytest.mark.slow
 def test_a_process_that_is_killed_later_is_named(tmp_path: Path) -> None:
     world = build_world("quorum_register", settings={"writers": 1, "readers": 0, "replicas": 1})
 

@@ -50,7 +50,6 @@ def test_a_suspicion_lasts_until_the_node_is_trusted_again_or_to_the_end() -> No
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_every_detector_is_measured_and_within_its_limits() -> None:
     """The whole study runs with two seeds. A bound on the detection time holds for any seed."""
     found = measure(seeds=2)
@@ -68,7 +67,6 @@ def test_swim_probes_a_failed_node_as_soon_as_its_paper_predicts() -> None:
     assert row.measured == pytest.approx(row.bound, rel=0.1)
 
 
-@pytest.mark.slow
 def test_a_growing_timeout_reaches_the_class_that_each_model_allows() -> None:
     """The timeout is right from the start, in the end, never, or only for n1. One seed shows it."""
     detector = next(each for each in CLASSIFIED if each.name == "heartbeat, growing")

@@ -40,7 +40,6 @@ def assert_replays(world: World, result: FlpResult, violated: str) -> None:
     assert (again.violated, again.difference) == (violated, None)
 
 
-@pytest.mark.slow
 def test_a_naive_vote_disagrees() -> None:
     result = flp({votes: voting(votes) for votes in VOTES})
     assert found(result) == [DISAGREES]
@@ -49,7 +48,6 @@ def test_a_naive_vote_disagrees() -> None:
     assert_replays(voting(str(result.given_up.initial)), result, "agreement")
 
 
-@pytest.mark.slow
 def test_initial_configurations_are_univalent_or_bivalent() -> None:
     """A node decides the lower of its own vote and a received one."""
     result = flp({votes: voting(votes) for votes in VOTES})
@@ -83,7 +81,6 @@ def test_two_phase_commit_blocks(protocol: str, world: str) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
 def test_paxos_whose_proposers_duel_never_decides() -> None:
     world = build_world("paxos", "duel")
     result = flp({"begin": world})
@@ -118,7 +115,6 @@ def test_an_incomplete_search_excludes_nothing() -> None:
     assert {each.result for each in flp({"begin": world}).violations} == {"not found"}
 
 
-@pytest.mark.slow
 def test_a_protocol_that_flips_coins_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"ctx\.choose"):
         flp({"begin": build_world("ben_or", "small")})

@@ -13,7 +13,6 @@ DUEL = ("paxos", "duel")
 ROTATING = ("chandra_toueg", "main")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "world", "stages"), [(*DUEL, 30), (*ROTATING, 60)])
 def test_the_stalled_run_never_decides_and_is_valid(protocol: str, world: str, stages: int) -> None:
     built = build_world(protocol, world)
@@ -37,7 +36,6 @@ def test_every_node_takes_its_oldest_message_in_turn() -> None:
     assert all(rounds_of(found.trace, node) >= turns for node, turns in found.turns.items())
 
 
-@pytest.mark.slow
 def test_more_stages_deliver_more_messages() -> None:
     few, many = (stall(build_world(*ROTATING), stages) for stages in (15, 60))
     assert many.trace.records[: len(few.trace.records)] == few.trace.records

@@ -34,7 +34,6 @@ from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS
         "paxos-tolerates-a-failed-minority",
     ]
 )
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [claim.name for claim in claims()])
 def test_a_claim_holds_as_recorded_and_has_a_run_to_play_or_says_why_not(
     name: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
@@ -82,7 +81,6 @@ def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_fir
     assert captions(replace(holds, trace=trace), violated) == ["", ""]
 
 
-@pytest.mark.slow
 def test_each_chapter_has_a_text_of_its_own_and_ends_with_a_lab() -> None:
     pages = site.pages()
     assert len(pages) == len(CHAPTERS)
@@ -109,7 +107,6 @@ class TakesOldestVote(Proposer):
         "2pc-commits-if-unanimous-CommitsWithoutAllVotes",
     ]
 )
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "broken"),
     [
@@ -166,7 +163,6 @@ def test_a_claim_fails_if_one_run_has_another_outcome() -> None:
     assert verdict_of((good, bad)) == "violated"
 
 
-@pytest.mark.slow
 def test_a_verdict_says_that_the_mutant_fails_and_the_real_protocol_does_not() -> None:
     """This claim's only finding is a mutant, for which the real protocol is searched as well."""
     (finding,) = find_claim("ballots-are-unique").show()

@@ -221,7 +221,6 @@ def test_every_act_happens_and_all_properties_hold(protocol: str, name: str) -> 
     assert len(told) >= len([text for text in said if text])
 
 
-@pytest.mark.slow
 def test_a_side_without_a_quorum_decides_nothing_during_a_partition() -> None:
     outcome = played("multi_paxos", "partition-and-heal")
     assert outcome.trace is not None
@@ -258,7 +257,6 @@ def test_what_a_crashed_leader_began_is_completed(protocol: str) -> None:
     assert outcome.violated is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["ben_or", "multi_paxos", "reliable_link"])
 def test_links_in_a_ring_deadlock_when_they_block_and_do_not_when_they_drop(protocol: str) -> None:
     for seed in range(20):
@@ -270,7 +268,6 @@ def test_links_in_a_ring_deadlock_when_they_block_and_do_not_when_they_drop(prot
     pytest.fail("no deadlock in 20 seeds")
 
 
-@pytest.mark.slow
 def test_a_split_brain_needs_disjoint_quorums() -> None:
     violated = [played("read_one_write_all", "split-brain", seed).violated for seed in range(10)]
     assert atomic.name in violated
@@ -280,7 +277,6 @@ def test_a_split_brain_needs_disjoint_quorums() -> None:
     assert acted(*scenario.acts, world=voting, unsafe_ms=4_000).violated is None
 
 
-@pytest.mark.slow
 def test_a_scenario_that_does_not_exist_or_does_not_fit_is_rejected() -> None:
     built = build_world("paxos")
     with pytest.raises(UsageError, match=r"'war'.*: partition-and"):
@@ -294,7 +290,6 @@ def test_a_scenario_that_does_not_exist_or_does_not_fit_is_rejected() -> None:
 # Two generals.
 
 
-@pytest.mark.slow
 def test_one_general_attacks_alone_when_the_last_letter_is_lost() -> None:
     outcome = played("two_generals", "two-generals")
     assert outcome.reached == ("one attacks alone",)

@@ -75,7 +75,6 @@ def write_row_and_file(coordinator: Coordinator, url: str, files: FileDirectory,
         tx.enlist(files).write(name, b"")
 
 
-@pytest.mark.slow
 def test_after_a_promotion_an_operator_decides_transactions_with_a_participant(
     stack: contextlib.ExitStack, tmp_path: Path
 ) -> None:

@@ -23,7 +23,6 @@ class LikeProactor(asyncio.SelectorEventLoop):
         raise NotImplementedError
 
 
-@pytest.mark.slow
 def test_clients_and_commands_do_not_need_the_default_loop(
     postgres_server: Postgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -12,8 +12,6 @@ from quorate.store.transports.postgres import snapshots
 from support.servers.postgres import Postgres, role_url
 from support.waiting import HANG_S
 
-pytestmark = pytest.mark.slow
-
 MEMBER = f"""
 import sys, threading, quorate
 from quorate.recipes.groups.incarnation import Incarnation
