@@ -248,6 +248,7 @@ def test_a_folders_older_server_makes_way(
         finish(folder, new)
 
 
+@pytest.mark.external
 @pytest.mark.nightly("waiting")
 @pytest.mark.parametrize("grace", ["shortened", "waiting"])
 def test_programs_on_postgresql_are_upgraded_one_by_one(

@@ -21,6 +21,8 @@ from support.servers.ports import free_port
 from support.servers.process import Process
 from support.waiting import wait_until
 
+pytestmark = pytest.mark.external
+
 MONITORING = ROOT / "deploy" / "monitoring"
 RULES = (MONITORING / "alerts.yml").read_text()
 DASHBOARD = (MONITORING / "grafana.json").read_text()
@@ -36,13 +38,11 @@ def promtool(*arguments: str | Path, text: str = "") -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.external
 def test_promtool_accepts_the_configuration_and_the_rules() -> None:
     promtool("check", "config", MONITORING / "prometheus.yml")
     promtool("test", "rules", Path(__file__).with_name("alerts_test.yml"))
 
 
-@pytest.mark.external
 def test_each_metric_that_is_named_exists_and_the_pages_have_all(tmp_path: Path) -> None:
     async def scrape() -> str:
         async with monitored_replica(tmp_path) as replica:
@@ -60,7 +60,6 @@ def test_each_metric_that_is_named_exists_and_the_pages_have_all(tmp_path: Path)
     assert set(alert.findall(GUIDE + REFERENCE)) == set(alert.findall(RULES))
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("protocol", ["paxos", "pbft"])
 def test_grafana_counts_each_request_and_client_once(tmp_path: Path, protocol: str) -> None:
     """Three clients make 10 writes per second. Replica d dies after two minutes, and c after four.

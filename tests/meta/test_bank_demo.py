@@ -94,6 +94,7 @@ def test_without_a_terminal_the_demo_exits_after_its_result(tmp_path: Path) -> N
     assert [f"`{command}`" in readme for command in commands] == [True] * 3
 
 
+@pytest.mark.external
 def test_the_dashboard_follows_the_running_demo(browser: Browser, tmp_path: Path) -> None:
     from playwright.sync_api import expect  # the quick tests run without Playwright
 

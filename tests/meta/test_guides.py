@@ -56,6 +56,17 @@ VARIES = (
 )
 
 
+@pytest.mark.external(
+    "atomic-commit",
+    "locks0",
+    "participants",
+    "run-on-etcd",
+    "run-on-postgresql",
+    "seat-reservations",
+    "two-django-databases",
+    "two-engines",
+    "without-a-server",
+)
 @pytest.mark.parametrize("guide", GUIDES, ids=lambda path: path.stem)
 def test_every_block_of_a_guide_does_what_the_guide_says(
     guide: Path,

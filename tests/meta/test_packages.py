@@ -211,6 +211,7 @@ def use(python: Path, directory: Path, part: str, *arguments: str | Path) -> Non
     run(python, "-I", SUPPORT / "meta/installed.py", part, *arguments, cwd=directory)
 
 
+@pytest.mark.external
 def test_the_package_is_complete_and_works_alone(wheel: Path, tmp_path: Path) -> None:
     """One test, because each worker of pytest-xdist would build the package again. It uses the
     locked versions, so that a release of another project cannot fail a change of ours."""

@@ -18,6 +18,8 @@ import pytest
 from support.meta.source import ROOT
 from support.paths import SUPPORT
 
+pytestmark = pytest.mark.external
+
 Errors = dict[tuple[str, int], str]
 """The message for each name of a file and number of a line."""
 

@@ -40,6 +40,7 @@ def test_statements_take_parameters_and_return_rows(
     driver.run(driver.new_database(request), body)
 
 
+@pytest.mark.external
 def test_engines_and_pools_are_rejected(postgres: Database) -> None:
     """They would run each statement in a transaction of its own."""
 

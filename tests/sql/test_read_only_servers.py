@@ -27,6 +27,8 @@ from support.servers.server import Database, Server
 from support.servers.wire import Wire
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 SERVERS = {"postgres": Postgres, "mariadb": MariaDB, "mysql": MySQL}
 ID = TransactionId(1, "a", 1)
 

@@ -13,6 +13,8 @@ from support.prerequisites import program
 from support.simulator import World, simulate
 from support.system.bootstrap import serve_on
 
+pytestmark = pytest.mark.external
+
 HOSTS = ["n1", "n2", "n3"]
 
 

@@ -3,9 +3,13 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from support.meta.source import ROOT
 from support.paths import CAMPAIGNS
 from support.servers.hosts import run_in_namespaces
+
+pytestmark = pytest.mark.external
 
 GUIDE = ROOT / "docs/guides/run-a-cluster.md"
 DATA = [b"greeting", b"good-morning", b"nightly-report"]

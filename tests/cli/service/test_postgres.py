@@ -24,6 +24,8 @@ from support.servers.postgres import PASSWORD, ROLE, Postgres, Standby, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture
 def database(postgres_server: Postgres, monkeypatch: pytest.MonkeyPatch) -> Database:

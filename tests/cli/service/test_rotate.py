@@ -71,6 +71,7 @@ def put_from_a_new_process(connection: str) -> int:
     return subprocess.run(command, env={"QUORATE": connection}, check=False).returncode
 
 
+@pytest.mark.external
 def test_rotation_and_revocation_under_paxos(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -132,6 +132,7 @@ def test_a_mutant_must_name_a_property(quorate: Quorate, jug: str) -> None:
     assert "'is dry'" in " ".join(quorate("check", jug)[2].split())
 
 
+@pytest.mark.external
 def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> None:
     from playwright.sync_api import sync_playwright  # the other tests must run without it
 

@@ -75,6 +75,7 @@ def test_the_caller_imports_what_a_folder_needs(folder: Path) -> None:
     assert background_imports(folder, "lock") == []
 
 
+@pytest.mark.external
 def test_the_caller_imports_what_postgresql_needs(postgres_server: Any) -> None:
     """The transport is created in the client's thread, and has a further thread of its own."""
     assert background_imports(role_url(postgres_server.create_role_database()), "lock") == []

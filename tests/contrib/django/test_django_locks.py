@@ -225,6 +225,7 @@ class WithRealCommits(Everywhere, TransactionTestCase):
 """
 
 
+@pytest.mark.external
 def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Path) -> None:
     default = {
         "ENGINE": "django.db.backends.postgresql", "NAME": postgres.name, "HOST": HOST,

@@ -72,6 +72,7 @@ def database(postgres_server: Postgres, tmp_path: Path) -> Database:
     return database
 
 
+@pytest.mark.external
 def test_the_store_is_in_the_database_but_outside_its_transactions(
     database: Database, tmp_path: Path
 ) -> None:
@@ -82,6 +83,7 @@ def test_the_store_is_in_the_database_but_outside_its_transactions(
     assert database.sql("SELECT store FROM quorate.quorate_head") == [("default",)]
 
 
+@pytest.mark.external
 def test_tests_do_not_reach_the_database(database: Database, tmp_path: Path) -> None:
     assert "Ran 1 test" in manage(tmp_path, "test")
     variables = {"DJANGO_SETTINGS_MODULE": "settings", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
@@ -102,6 +104,7 @@ def test_a_wrong_alias_or_engine_is_explained() -> None:
     assert "ENDPOINTS and DATABASE" in both
 
 
+@pytest.mark.external
 def test_assume_role_passes_a_pooler(postgres_server: Postgres) -> None:
     """PgBouncer rejects a role among the parameters of a login, so the store must use SET ROLE."""
     database = postgres_server.create_role_database()

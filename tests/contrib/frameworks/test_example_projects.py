@@ -84,6 +84,7 @@ def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Proj
     assert reports == [(str(run.scheduled.astimezone(ZoneInfo("Europe/Berlin")).date()), 60)]
 
 
+@pytest.mark.external
 @pytest.mark.parametrize(
     "options",
     [
@@ -103,6 +104,7 @@ def test_under_gunicorn_queries_work_beside_locks_and_jobs(project: Project, opt
     assert project.client.locks() == []
 
 
+@pytest.mark.external
 @pytest.mark.nightly("unplug")
 @pytest.mark.parametrize("fault", ["stop", "unplug"])
 def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_path: Path) -> None:

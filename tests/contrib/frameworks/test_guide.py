@@ -15,6 +15,7 @@ def programs(project: Project) -> None:
     write_programs(project.folder)
 
 
+@pytest.mark.external
 def test_flask_takes_a_lock_and_runs_its_job(project: Project) -> None:
     port = free_port(1)
     server = project.start(f"-m gunicorn web:app -b 127.0.0.1:{port} -k gthread")
@@ -24,6 +25,7 @@ def test_flask_takes_a_lock_and_runs_its_job(project: Project) -> None:
     wait_until(lambda: "the report" in server.output)
 
 
+@pytest.mark.external
 def test_one_of_the_celery_workers_sends_the_task(project: Project) -> None:
     workers = [project.start(SERVERS["celery"].command) for _ in range(2)]
     project.wait_for_workers("nightly", len(workers))

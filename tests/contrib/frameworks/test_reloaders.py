@@ -38,6 +38,7 @@ SERVERS = {
 }
 
 
+@pytest.mark.external("app.run")
 @pytest.mark.nightly("flask run")
 @pytest.mark.parametrize("server", SERVERS)
 def test_an_edited_job_takes_effect(server: str, tmp_path: Path) -> None:

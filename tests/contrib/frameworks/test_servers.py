@@ -17,6 +17,7 @@ def servers(*gating: str) -> list[object]:
     ]
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("server", servers("gunicorn gevent"))
 def test_a_job_that_blocks_for_three_times_its_ttl_runs_once(
     project: Project, server: Server
@@ -29,6 +30,7 @@ def test_a_job_that_blocks_for_three_times_its_ttl_runs_once(
     assert end.at - start.at >= 3 * probe.SHORT_TTL_S
 
 
+@pytest.mark.external("gunicorn sync --preload")
 @pytest.mark.parametrize("server", servers("gunicorn sync --preload", "uvicorn"))
 def test_after_sigterm_another_server_takes_over_long_before_the_ttl_ends(
     project: Project, server: Server

@@ -146,6 +146,7 @@ def test_a_lock_is_renewed_while_a_snapshot_is_encoded(
         assert counter.submit(b"1") == b"2"
 
 
+@pytest.mark.external
 def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
     monkeypatch: pytest.MonkeyPatch,
     endpoints: str,
@@ -180,6 +181,7 @@ def test_an_object_moves_from_etcd_to_a_cluster_to_postgresql_to_a_folder(
         check_and_extend_log(target)
 
 
+@pytest.mark.external
 def test_after_lost_writes_copies_and_proposers_say_so_once(postgres_server: Postgres) -> None:
     database = postgres_server.create_role_database()
     with Client(f"{role_url(database)}?failover_grace=3", timeout=HANG_S) as client:
@@ -258,6 +260,7 @@ def assert_deletes_in_a_full_store(where: str, fill: Callable[[Client], object])
         assert client.count(prefix="quorate/objects/") == 0
 
 
+@pytest.mark.external("postgres")
 @pytest.mark.parametrize("store", ["folder", "paxos", "pbft", "postgres"])
 def test_a_store_beyond_its_quota_accepts_a_deletion(store: str, tmp_path: Path) -> None:
     """The store holds 100 kB of other data, which is twice its quota."""

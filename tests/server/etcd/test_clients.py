@@ -94,6 +94,7 @@ def test_the_suite_of_tooz(cluster: quorate.LocalCluster, tmp_path: Path) -> Non
     }
 
 
+@pytest.mark.external
 def test_the_suite_of_etcd3gw(cluster: quorate.LocalCluster, tmp_path: Path) -> None:
     url = urls(cluster)[1]
     variables = {"TOOZ_TEST_HTTP_URL": url, "TOOZ_TEST_ETCD_PORT": str(urlsplit(url).port)}
@@ -147,6 +148,7 @@ def leader(cluster: quorate.LocalCluster) -> Etcdctl:
     return Etcdctl(urls(cluster)[-1])
 
 
+@pytest.mark.external
 def test_etcdctl_put_and_get(follower: Etcdctl, leader: Etcdctl) -> None:
     assert follower("put", "get/a", "1") == ["OK"]
     first = leader.revision()
@@ -157,12 +159,14 @@ def test_etcdctl_put_and_get(follower: Etcdctl, leader: Etcdctl) -> None:
     assert follower("del", "get/", "--prefix") == ["2"]
 
 
+@pytest.mark.external
 def test_etcdctl_txn(follower: Etcdctl) -> None:
     script = 'create("txn") = "0"\n\nput txn first\n\nget txn\n\n'
     assert follower("txn", stdin=script) == ["SUCCESS", "OK"]
     assert follower("txn", stdin=script) == ["FAILURE", "txn", "first"]
 
 
+@pytest.mark.external
 def test_etcdctl_watch(follower: Etcdctl, leader: Etcdctl) -> None:
     leader("put", "watch/a", "1")
     with follower.running("watch", "watch/", "--prefix", f"--rev={leader.revision()}") as lines:
@@ -172,6 +176,7 @@ def test_etcdctl_watch(follower: Etcdctl, leader: Etcdctl) -> None:
         assert [next(lines) for _ in range(2)] == ["DELETE", "watch/a"]
 
 
+@pytest.mark.external
 def test_etcdctl_lease(follower: Etcdctl, leader: Etcdctl) -> None:
     id = follower("lease", "grant", "3600")[0].split()[1]
     follower("put", "leased", "1", f"--lease={id}")
@@ -186,6 +191,7 @@ def test_etcdctl_lease(follower: Etcdctl, leader: Etcdctl) -> None:
     assert follower("lease", "timetolive", id) == [f"lease {id} already expired"]
 
 
+@pytest.mark.external
 @pytest.mark.parametrize("command", [("lock", "mutex", "--ttl=60"), ("elect", "office", "me")])
 def test_etcdctl_hands_over(follower: Etcdctl, leader: Etcdctl, command: tuple[str, ...]) -> None:
     prefix = f"{command[1]}/"
@@ -201,6 +207,7 @@ def test_etcdctl_hands_over(follower: Etcdctl, leader: Etcdctl, command: tuple[s
             assert leader("get", prefix, "--prefix", "--keys-only") == [waiting]
 
 
+@pytest.mark.external
 def test_etcdctl_does_not_wait_for_a_python_lock_of_the_same_name(
     cluster: quorate.LocalCluster, follower: Etcdctl
 ) -> None:
@@ -220,6 +227,7 @@ def test_a_call_of_a_missing_service_names_an_alternative(
     assert message.startswith(f"Quorate does not implement {path}; use a client that")
 
 
+@pytest.mark.external
 def test_etcdctl_with_tls_and_a_user(tmp_path: Path) -> None:
     with quorate.LocalCluster(tmp_path, port=0, secure=True, etcd=True) as cluster:
         with cluster.client(timeout=60) as client:

@@ -15,6 +15,8 @@ from quorate.server.etcd import kv_commands, watch
 from quorate.store.api.items import Change, KeyEvent
 from quorate.store.state.transaction import TxnExecution
 
+pytestmark = pytest.mark.external
+
 SEEDS = range(25)
 
 

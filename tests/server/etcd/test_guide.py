@@ -5,9 +5,13 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 import quorate
 from support.meta.source import ROOT
 from support.prerequisites import path_with
+
+pytestmark = pytest.mark.external
 
 
 def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:

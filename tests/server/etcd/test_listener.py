@@ -129,6 +129,7 @@ def test_over_tls_both_protocols_name_the_certificate_and_are_counted(
     asyncio.run(main())
 
 
+@pytest.mark.external
 def test_etcdctl_reaches_a_local_cluster(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, port=0, etcd=True) as cluster:
         (endpoint,) = cluster.etcd_endpoints

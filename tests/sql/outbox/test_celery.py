@@ -4,11 +4,15 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from quorate.sql import Outbox, create_outbox
 from support.frameworks.processes import Project
 from support.frameworks.servers import write_programs
 from support.meta.source import BLOCK, ROOT
 from support.waiting import wait_until
+
+pytestmark = pytest.mark.external
 
 
 def test_a_message_becomes_a_task_with_the_same_id(tmp_path: Path) -> None:

@@ -37,6 +37,8 @@ from support.sql.outbox.promises import (
 from support.system.patches import patched
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 Fault = tuple[ProcessFault, Step]
 KEYS = ("a", "A", "b", "c", "d")
 SENDERS = 3

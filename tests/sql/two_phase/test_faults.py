@@ -27,6 +27,7 @@ def servers(request: pytest.FixtureRequest) -> Iterator[Servers]:
         yield started
 
 
+@pytest.mark.external
 def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
     with Site(servers, Settings(idle_timeout=60, store_timeout=30)) as site:
         trials = [run_trial(site, Fault.KILL, step) for step in COMMIT_STEPS]
@@ -47,6 +48,7 @@ def test_the_scenario_of_a_guard_passes_with_the_guard(servers: Servers, name: s
     assert problems(name, servers, is_removed=False) == []
 
 
+@pytest.mark.external
 def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
     with Site(servers, Settings(Method.TWOPHASE), limit_s=0.5) as site:
         trial = run_trial(site, Fault.KILL, Step.COMMITTED_ONE)
@@ -58,6 +60,7 @@ def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
     ]
 
 
+@pytest.mark.external
 def test_the_harness_catches_the_result_of_an_attempt_that_was_rolled_back(
     servers: Servers,
 ) -> None:
@@ -85,6 +88,7 @@ def test_each_kind_of_false_response_is_recognized() -> None:
     assert false_answers(true + false, journal) == false
 
 
+@pytest.mark.external
 @pytest.mark.nightly(except_for=["mariadb-100"])
 @pytest.mark.parametrize("transfers", [100, 300])
 def test_transfers_under_random_faults(servers: Servers, transfers: int) -> None:

@@ -446,6 +446,7 @@ def test_a_repeated_key_does_not_commit_a_participant_again(
     assert (tx.repeated, ledger.committed) == (True, [7])
 
 
+@pytest.mark.external
 @pytest.mark.parametrize(
     ("step", "style", "expected"),
     [

@@ -41,6 +41,7 @@ MATRIX = [
 ]
 
 
+@pytest.mark.external("etcd-pause", "pgbouncer-kill")
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
@@ -49,6 +50,7 @@ def test_the_recipes_keep_their_promises(
         run_suite(backend, fault, tmp_path)
 
 
+@pytest.mark.external("etcd", "postgres")
 @pytest.mark.parametrize("name", ["folder", "paxos", "pbft", "postgres", "etcd"])
 def test_an_atomic_function_checks_a_large_range_or_is_rejected(name: str, tmp_path: Path) -> None:
     with running(name, tmp_path / "service") as backend:

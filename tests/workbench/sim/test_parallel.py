@@ -74,6 +74,7 @@ def test_a_cluster_gives_the_same_result_as_one_process(scheduler: str) -> None:
     assert there.failures
 
 
+@pytest.mark.external
 def test_an_address_without_a_response_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(parallel, "CONNECT_S", 0.5)
     with (

@@ -18,6 +18,8 @@ from support.recipes.locks.fencing.paused_holder import REFUSED, Pause, post
 from support.servers.drivers import DRIVERS
 from support.servers.marks import driver_cases
 
+pytestmark = pytest.mark.external
+
 SHORT_FORM = {
     ("asyncpg", Pause.BETWEEN_TRANSACTIONS),
     ("pymysql", Pause.IN_TRANSACTION),

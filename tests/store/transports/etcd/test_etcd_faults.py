@@ -20,6 +20,8 @@ from support.servers.etcd import Etcd, Member
 from support.store.transports.etcd.tools import connect, run
 from support.waiting import HANG_S, eventually
 
+pytestmark = pytest.mark.external
+
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:
     backend: Any = core_of(client)._transport
@@ -100,7 +102,6 @@ async def test_tokens_rise_and_watches_notice_when_etcd_is_restored_or_rebuilt()
         assert tokens == sorted(set(tokens))
 
 
-@pytest.mark.external
 @run
 async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etcd: Etcd) -> None:
     async with connect(etcd.url) as old, connect(etcd.url) as new:
@@ -110,7 +111,6 @@ async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etc
         assert tokens == sorted(set(tokens))
 
 
-@pytest.mark.external
 @run
 async def test_a_renewal_from_an_earlier_term_does_not_count(etcd: Etcd) -> None:
     receive = ResponseStream.receive
@@ -145,7 +145,6 @@ def delaying_events() -> Iterator[None]:
         follower._take(response)
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("change", ["put", "delete"])
 @run
 async def test_a_mirror_does_not_count_as_current_while_it_lacks_a_change(

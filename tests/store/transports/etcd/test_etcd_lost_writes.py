@@ -19,6 +19,8 @@ from support.servers.etcd import Etcd
 from support.store.transports.etcd.tools import connect, losing_answers, run, transport_of
 from support.waiting import HANG_S, eventually
 
+pytestmark = pytest.mark.external
+
 CALLS: dict[str, Callable[[AsyncClient], Awaitable[Any]]] = {
     "get": lambda client: client.get("n"),
     "range": lambda client: client.range(prefix="n"),
@@ -77,7 +79,6 @@ async def test_a_counter_goes_back_only_after_an_error() -> None:
             assert await count(client) == 1
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("call", CALLS)
 @run
 async def test_the_rejected_call_has_no_effect(etcd: Etcd, call: str) -> None:
@@ -91,7 +92,6 @@ async def test_the_rejected_call_has_no_effect(etcd: Etcd, call: str) -> None:
         assert await client.get("n") is None
 
 
-@pytest.mark.external
 @run
 async def test_a_read_that_is_resent_to_another_store_is_rejected(etcd: Etcd) -> None:
     """etcd goes down while a read is in flight, and comes back empty."""
@@ -107,7 +107,6 @@ async def test_a_read_that_is_resent_to_another_store_is_rejected(etcd: Etcd) ->
             await client.get("n")
 
 
-@pytest.mark.external
 @run
 async def test_recipes_leave_the_only_error_to_the_program(
     etcd: Etcd, caplog: pytest.LogCaptureFixture
@@ -131,7 +130,6 @@ async def test_recipes_leave_the_only_error_to_the_program(
     assert caplog.text.count("restored or replaced while") == 1
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("may_read_id", [True, False])
 @run
 async def test_a_loss_is_noticed_on_a_connection_that_outlives_it(
@@ -155,7 +153,6 @@ async def test_a_loss_is_noticed_on_a_connection_that_outlives_it(
             assert await count(client) == 10
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("sign", ["a lower revision", "another cluster id"])
 @run
 async def test_a_user_who_may_not_read_the_id_notices_a_loss_after_a_reconnection(
@@ -179,7 +176,6 @@ async def test_a_user_who_may_not_read_the_id_notices_a_loss_after_a_reconnectio
             assert await count(client) == 2
 
 
-@pytest.mark.external
 @run
 async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
     """Another client changes the store's id with `quorate raise-tokens`."""
@@ -192,7 +188,6 @@ async def test_a_reconnection_and_higher_tokens_are_no_loss(etcd: Etcd) -> None:
         assert transport_of(client).store_id != former_id
 
 
-@pytest.mark.external
 @run
 async def test_a_holder_from_before_higher_tokens_is_shown_without_a_token(etcd: Etcd) -> None:
     """etcd numbers its leases itself, so only revisions show which key is older than the id."""
@@ -203,7 +198,6 @@ async def test_a_holder_from_before_higher_tokens_is_shown_without_a_token(etcd:
             assert [entry.token for entry in await client.locks()] == [new.token, 0]
 
 
-@pytest.mark.external
 @run
 async def test_a_reader_sees_the_right_token_after_another_client_raises_them(etcd: Etcd) -> None:
     """Both readers have connected under the former id, and etcd does not tell them of the new."""
@@ -222,7 +216,6 @@ async def test_a_reader_sees_the_right_token_after_another_client_raises_them(et
         assert (await anext(changes)).holder is None
 
 
-@pytest.mark.external
 def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None:
     """A script calls `asyncio.run` for each task, and etcd is replaced between two of them."""
     client = connect(etcd.url)
@@ -237,7 +230,6 @@ def test_a_client_remembers_the_store_on_its_next_event_loop(etcd: Etcd) -> None
         asyncio.run(last_task())
 
 
-@pytest.mark.external
 @run
 async def test_only_the_creator_of_a_store_prints_a_line(
     etcd: Etcd, capsys: pytest.CaptureFixture[str]

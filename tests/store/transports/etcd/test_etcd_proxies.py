@@ -28,6 +28,8 @@ from support.servers.etcd_proxies import GrpcProxy, Nginx
 from support.store.transports.etcd.tools import connect, editing_responses, run, transport_of
 from support.waiting import eventually
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture(scope="module")
 def grpc_proxy(shared_etcd: Etcd) -> Iterator[GrpcProxy]:
@@ -51,7 +53,6 @@ async def next_keys(changes: quorate.AsyncChangeStream) -> list[bytes]:
 # GOAWAY and refused streams.
 
 
-@pytest.mark.external
 @run
 async def test_goaway_leaves_no_write_in_doubt_and_repeats_none(etcd: Etcd) -> None:
     with Nginx(etcd, keepalive_requests=10) as nginx:
@@ -62,7 +63,6 @@ async def test_goaway_leaves_no_write_in_doubt_and_repeats_none(etcd: Etcd) -> N
             assert [item.version for item in await client.range(prefix="k/")] == [1] * 50
 
 
-@pytest.mark.external
 @run
 async def test_an_idle_watch_outlasts_goaway_and_compaction(etcd: Etcd) -> None:
     with Nginx(etcd, keepalive_requests=10) as nginx:
@@ -75,7 +75,6 @@ async def test_an_idle_watch_outlasts_goaway_and_compaction(etcd: Etcd) -> None:
             assert await next_keys(changes) == [b"idle/a"]
 
 
-@pytest.mark.external
 @run
 async def test_a_write_on_a_rejected_stream_is_resent(etcd: Etcd) -> None:
     upload = GrpcConnection.upload
@@ -96,7 +95,6 @@ async def test_a_write_on_a_rejected_stream_is_resent(etcd: Etcd) -> None:
         assert [item.version for item in await client.range(prefix="a")] == [1]
 
 
-@pytest.mark.external
 @run
 async def test_a_value_that_is_too_large_for_nginx_is_rejected(etcd: Etcd) -> None:
     with Nginx(etcd, client_max_body_size="10k") as nginx:
@@ -108,7 +106,6 @@ async def test_a_value_that_is_too_large_for_nginx_is_rejected(etcd: Etcd) -> No
 # The stream of watches.
 
 
-@pytest.mark.external
 @run
 async def test_many_watches_each_get_their_own_events(proxy_url: str) -> None:
     async with connect(proxy_url) as client, client.lease(600) as lease:
@@ -121,7 +118,6 @@ async def test_many_watches_each_get_their_own_events(proxy_url: str) -> None:
             assert await next_keys(changes) == [b"w/%d/a" % n]
 
 
-@pytest.mark.external
 @run
 async def test_a_slow_reader_delays_no_other_watch(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
@@ -136,7 +132,6 @@ async def test_a_slow_reader_delays_no_other_watch(etcd: Etcd) -> None:
             assert [await next_keys(slow) for _ in keys] == [[key] for key in keys]
 
 
-@pytest.mark.external
 @run
 async def test_a_renewal_gets_a_stream_when_other_calls_have_taken_all(etcd: Etcd) -> None:
     with Nginx(etcd, http2_max_concurrent_streams=8) as nginx:
@@ -152,7 +147,6 @@ async def test_a_renewal_gets_a_stream_when_other_calls_have_taken_all(etcd: Etc
             assert len(connection._streams) >= 6
 
 
-@pytest.mark.external
 @run
 async def test_an_idle_stream_has_heartbeats_and_a_silent_one_is_replaced(proxy_url: str) -> None:
     async with connect(proxy_url) as client:
@@ -175,7 +169,6 @@ async def test_an_idle_stream_has_heartbeats_and_a_silent_one_is_replaced(proxy_
 # etcd's own proxy.
 
 
-@pytest.mark.external
 @pytest.mark.parametrize("is_proxied", [True, False])
 @run
 async def test_only_behind_the_proxy_a_lease_has_a_margin(
@@ -191,7 +184,6 @@ async def test_only_behind_the_proxy_a_lease_has_a_margin(
             await lease.keep_alive()
 
 
-@pytest.mark.external
 @run
 async def test_an_old_response_of_the_proxy_does_not_count_as_a_renewal(
     grpc_proxy: GrpcProxy,
@@ -209,7 +201,6 @@ async def test_an_old_response_of_the_proxy_does_not_count_as_a_renewal(
     assert len(checks) >= 2
 
 
-@pytest.mark.external
 @run
 async def test_reads_do_not_come_from_the_cache(etcd: Etcd, grpc_proxy: GrpcProxy) -> None:
     async with connect(grpc_proxy.url) as reader, connect(etcd.url) as writer:
@@ -219,7 +210,6 @@ async def test_reads_do_not_come_from_the_cache(etcd: Etcd, grpc_proxy: GrpcProx
             assert (await reader.txn(quorate.Key("a").version == version)).succeeded
 
 
-@pytest.mark.external
 @run
 async def test_watches_are_created_one_at_a_time(grpc_proxy: GrpcProxy) -> None:
     valid = schema.WatchCreateRequest(key=b"a")
@@ -235,7 +225,6 @@ async def test_watches_are_created_one_at_a_time(grpc_proxy: GrpcProxy) -> None:
             assert [(await each.receive()).canceled for each in (first, second)] == [False, True]
 
 
-@pytest.mark.external
 @run
 async def test_a_rejection_is_not_in_doubt(grpc_proxy: GrpcProxy) -> None:
     async with connect(grpc_proxy.url) as client:
@@ -243,7 +232,6 @@ async def test_a_rejection_is_not_in_doubt(grpc_proxy: GrpcProxy) -> None:
             await core_of(client).write(messages.Put(b"missing", b"", keep_lease=True))
 
 
-@pytest.mark.external
 @run
 async def test_a_watch_that_catches_up_is_not_merged_with_another(
     etcd: Etcd, grpc_proxy: GrpcProxy
@@ -262,7 +250,6 @@ async def test_a_watch_that_catches_up_is_not_merged_with_another(
         assert revisions == list(range(since + 1, last + 1))
 
 
-@pytest.mark.external
 @run
 async def test_a_watch_through_the_proxy_has_exactly_its_range(
     etcd: Etcd, grpc_proxy: GrpcProxy

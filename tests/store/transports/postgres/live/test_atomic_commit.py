@@ -17,6 +17,8 @@ from support.servers.server import Database
 from support.sql.two_phase.accounts import Accounts
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture
 def stack() -> Iterator[contextlib.ExitStack]:
@@ -31,7 +33,6 @@ def accounts_with(
     return Accounts(orders, ledger, client, stack)
 
 
-@pytest.mark.external
 def test_transactions_commit_and_a_survivor_finishes_those_of_dead_processes(
     postgres_server: Postgres, mariadb: Database, stack: contextlib.ExitStack
 ) -> None:
@@ -50,7 +51,6 @@ def test_transactions_commit_and_a_survivor_finishes_those_of_dead_processes(
     assert accounts.moved() == (2, 2)
 
 
-@pytest.mark.external
 def test_a_transaction_whose_decision_was_lost_is_not_aborted(
     postgres_server: Postgres, postgres: Database, mariadb: Database, stack: contextlib.ExitStack
 ) -> None:

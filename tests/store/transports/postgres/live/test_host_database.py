@@ -28,6 +28,8 @@ from support.servers.postgres import ROLE, Postgres, Standby, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S, eventually, wait_until
 
+pytestmark = pytest.mark.external
+
 TABLES = ", ".join(f"quorate.{table}" for table in schema.TABLES)
 OF_ROLE = f"FROM pg_stat_activity WHERE usename = '{ROLE}' AND datname = current_database()"
 

@@ -12,6 +12,8 @@ from quorate.store.transports.postgres import snapshots
 from support.servers.postgres import Postgres, role_url
 from support.waiting import HANG_S
 
+pytestmark = pytest.mark.external
+
 MEMBER = f"""
 import sys, threading, quorate
 from quorate.recipes.groups.incarnation import Incarnation

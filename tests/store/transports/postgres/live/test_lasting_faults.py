@@ -23,6 +23,8 @@ from support.servers.server import Database
 from support.servers.wire import Wire
 from support.waiting import HANG_S, eventually, wait_until
 
+pytestmark = pytest.mark.external
+
 OF_ROLE = f"FROM pg_stat_activity WHERE usename = '{ROLE}' AND datname = current_database()"
 FULL_QUEUE = """
 CREATE TABLE public.sent (); GRANT ALL ON sent TO PUBLIC;

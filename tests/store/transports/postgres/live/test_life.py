@@ -23,6 +23,8 @@ from support.system.patches import Patch, nothing, patched, replaced_by
 from support.system.workload.setting import Violated
 from support.waiting import HANG_S
 
+pytestmark = pytest.mark.external
+
 
 def without_marks(initialize: Any) -> Any:
     def replacement(table: Any, *arguments: Any) -> None:

@@ -10,6 +10,8 @@ from support.servers.postgres import PASSWORD, ROLE, Postgres, Standby, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture
 def store(postgres_server: Postgres) -> Database:

@@ -29,6 +29,8 @@ from support.servers.server import Database
 from support.sql.two_phase.accounts import Accounts, after
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture
 def stack() -> Iterator[contextlib.ExitStack]:

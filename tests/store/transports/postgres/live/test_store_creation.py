@@ -11,6 +11,8 @@ from support.prerequisites import program
 from support.servers.postgres import Postgres, dump
 from support.waiting import HANG_S, wait_until
 
+pytestmark = pytest.mark.external
+
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[Postgres]:

@@ -27,6 +27,8 @@ from support.system.workload.clients import Workload
 from support.system.workload.setting import Setting
 from support.waiting import HANG_S, eventually, wait_until
 
+pytestmark = pytest.mark.external
+
 
 def put(url: str, key: str) -> None:
     with Client(url, timeout=HANG_S) as client:
