@@ -24,6 +24,11 @@ DIGESTS = f"""
 from functools import partial
 from support.simulator import run_seed
 from campaigns.seeded_faults import scenario
+from quorate._platform import files
+
+# A replica whose disk was damaged sends its inode numbers, which the real file system chooses.
+numbers, identity = {{}}, files.identity
+files.identity = lambda fd: str(numbers.setdefault(identity(fd), len(numbers)))
 print(*(run_seed(partial(scenario, faults_s=4.0), seed).digest for seed in range({SEEDS})))
 """
 

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from quorate import AsyncClient, Key, PermissionDenied
+from quorate import AsyncClient, Key, PermissionDenied, UsageError
 from quorate.recipes.keys.names import key_prefix
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.recipes.state_machines.snapshotter import BUSY_LOG_BYTES_MIN
@@ -115,6 +115,9 @@ async def run_job(client: AsyncClient, name: str) -> None:
         running.cancel()
         with contextlib.suppress(asyncio.CancelledError):
             await running
+    await client.jobs.trigger(name)
+    with pytest.raises(UsageError):  # no run has failed, and a denial would come before that
+        await client.jobs.retry(name)
     await client.jobs.pause(name)
     await client.jobs.resume(name)
 
@@ -173,7 +176,7 @@ LOCK_ROWS = [
     Row("Hold a semaphore", (LOCK,), hold_semaphore),
     Row("List the members of a group", (LOCK,), AsyncClient.members),
     Row("Join a group, and send to it", (LOCK,), use_group),
-    Row("Run, pause or resume a job", (LOCK,), run_job),
+    Row("Run, trigger, retry, pause or resume a job", (LOCK,), run_job),
 ]
 SECTIONS = {
     "keys": KEY_ROWS,
