@@ -116,11 +116,10 @@ def test_the_quick_tier_has_the_fastest_test_of_each_file_and_then_what_fits_the
     assert quick_tests(times | {"d::1": 0.35}, 2.0) == {"a::1", "a::2", "b::1", "d::1"}
 
 
-def test_the_quick_tier_covers_each_protocol_and_each_folder_that_needs_no_other_server():
+def test_the_quick_tier_covers_each_protocol_and_each_file_that_needs_no_other_server():
     times = read_times(TESTS / "times.json")
     quick = quick_tests(times)
-    folders = [{Path(file_of(test)).parent for test in tests} for tests in (times, quick)]
-    assert folders[0] - folders[1] == set()
+    assert set(map(file_of, times)) - set(map(file_of, quick)) == set(), "add a short test to these"
     of_protocols = " ".join(test for test in quick if test.startswith("tests/protocols/"))
     assert [name for name in names() if name not in of_protocols] == []
 

@@ -9,9 +9,9 @@ import pytest
 
 BUDGET_S = 330.0
 """The recorded time of all quick tests together. On two cores, three workers share it."""
-LONGEST_S = 2.0
+LONGEST_S = 10.0
 """No test that takes longer is quick."""
-OUTGROWN_S = 5 * LONGEST_S
+OUTGROWN_S = 3 * LONGEST_S
 """A quick test that takes this long has changed. A crowded machine alone does not explain that."""
 
 type Times = Mapping[str, float]
