@@ -44,7 +44,7 @@ def test_the_command_shows_the_duel_of_paxos(capsys: pytest.CaptureFixture[str])
         ("paxos --set learners=0 --states-max 5000", "quorate flp paxos --world main --stages 30"),
         ("two_phase_commit --states-max 5", "the search ended at"),
         ("ricart_agrawala --states-max 5", "No node decides in any run"),
-        (f"{VOTE} --inputs votes=000", "Only one decision is possible."),
+        pytest.param(f"{VOTE} --inputs votes=000", "Only one decision is possible.", id="a file"),
     ],
 )
 def test_a_search_that_finds_nothing_says_why(

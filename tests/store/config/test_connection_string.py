@@ -63,6 +63,7 @@ OPERATOR = f"3:{'b' * 64}"
 @pytest.mark.parametrize(
     "rest",
     ["", "/orders?insecure", f"?operator={OPERATOR}", f"?ca_file={FILE}&cert={FILE}&key={FILE}"],
+    ids=["nothing", "namespace", "operator", "files"],
 )
 def test_each_option_is_written_as_it_was_read(rest: str) -> None:
     text = f"quorate://host1:7001{rest}"
