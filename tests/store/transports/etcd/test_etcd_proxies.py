@@ -278,5 +278,8 @@ async def test_tokens_rise_when_etcd_is_restored_behind_the_proxy() -> None:
             transport._keys.identity.revision += 1000  # the store has lost these revisions
             async with client.lock("a", ttl=600) as lock:
                 assert transport.store_id != old_id
-                assert [entry.token for entry in await client.locks()] == [lock.token]
                 assert lock.token > before + 1000
+                # This key is older than the new id, so others cannot tell which token it has got.
+                assert [entry.token for entry in await client.locks()] == [0]
+            async with client.lock("a", ttl=600) as lock:
+                assert [entry.token for entry in await client.locks()] == [lock.token]
