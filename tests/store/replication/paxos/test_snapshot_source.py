@@ -14,7 +14,7 @@ from quorate.kernel import Message
 from quorate.store.api.messages import OpenSession, Put
 from quorate.store.replication.operator_events import OperatorEvents
 from quorate.store.replication.paxos.snapshot_source import CHECK_S
-from quorate.store.replication.paxos.state_transfer import StateTransfer
+from quorate.store.replication.paxos.state_transfer import RETRY_S, StateTransfer
 from quorate.store.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.store.state import cursor
 from quorate.store.state.state_machine import StateMachine
@@ -109,6 +109,30 @@ def test_a_transfer_survives_a_fault_at_each_message(
         assert messages > 20
         for struck in range(messages):
             await fetch(directory, struck)
+
+    on_a_host(test)
+
+
+def test_a_lost_window_costs_one_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A broken connection loses ten consecutive records of about forty."""
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", 1)
+
+    async def test(directory: Path) -> None:
+        loop, numbers = asyncio.get_running_loop(), itertools.count()
+
+        def tell(_: str, message: Message) -> None:
+            is_record = type(message) is Record
+            if not (is_record and 25 <= next(numbers) < 35):
+                receiver = target if is_record else source
+                loop.call_later(DELAY_S, receiver.transfer.on_message, "peer", message)
+
+        source = Replica(directory / "source", store_at(3), tell)
+        target = Replica(directory / "target", StateMachine(), tell)
+        target.transfer.fetch("peer", 3)
+        async with asyncio.timeout(2 * RETRY_S):
+            await target.has_ended.wait()
+        assert encoded(target.store) == encoded(source.store)
+        await source.transfer.stop()
 
     on_a_host(test)
 

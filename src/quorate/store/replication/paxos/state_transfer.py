@@ -42,6 +42,7 @@ class _Download:
         self._window = TransferWindow()
         self._requested = deque[tuple[int, Departure]]()  # the end of each range in flight
         self._awaited = FetchRecord(0, 0)
+        self._lost_until = 0  # the end of what had been requested when a record was last overdue
         # Records do not arrive in order, because a small message overtakes large ones.
         self._arrived: dict[int, Record] = {}  # by offset
         self._has_arrived = asyncio.Event()
@@ -57,6 +58,10 @@ class _Download:
     async def get(self, request: FetchRecord) -> Record | None:
         """Send a request until the source responds. Returns None on timeout."""
         self._awaited = request
+        # A connection that breaks loses a whole window. If each of its records had to become
+        # overdue by itself, the transfer would stall for up to a minute.
+        if request.offset < self._lost_until and request.offset not in self._arrived:
+            self._tell(request)
         self._request_window(request)
         asked = time.monotonic()
         timeout_s = min(max(asked - self._began, SILENCE_S_MIN), SILENCE_S_MAX)
@@ -68,6 +73,7 @@ class _Download:
                     return None
                 # Without `until`, the source repeats a record that it has sent.
                 self._tell(request if request.offset else FetchRecord(0, 0, 1))
+                self._lost_until = max(until for until, _ in self._requested)
                 retry_at = time.monotonic() + RETRY_S
         return record
 
@@ -86,6 +92,7 @@ class _Download:
             if not record.offset:
                 self._arrived.clear()
                 self._requested.clear()
+                self._lost_until = 0
             # The caller writes the record before it asks for the next, and more may arrive by then.
             self._awaited = FetchRecord(record.slot, record.next)
         return record
