@@ -46,8 +46,13 @@ PARTS = {
         ),
     ),
     "replication": Part(
-        ("store/replication",),
-        ("store/replication", "system/test_audit_log.py", "system/test_wrong_state.py"),
+        ("store/replication", "_util/transfer_window.py"),
+        (
+            "store/replication",
+            "_util/test_transfer_window.py",
+            "system/test_audit_log.py",
+            "system/test_wrong_state.py",
+        ),
     ),
     "paxos": Part(
         ("store/replication/paxos",),
@@ -59,6 +64,7 @@ PARTS = {
             "admin/setup/test_bootstrap.py",
             "system/test_failover.py",
             "system/test_slow_leader.py",
+            "system/test_transfers.py",
             "system/test_wrong_*.py",
         ),
     ),
