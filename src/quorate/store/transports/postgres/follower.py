@@ -21,6 +21,7 @@ import msgspec
 
 from quorate._util import clock
 from quorate._util.backoff import Backoff
+from quorate._util.transfer_window import TransferWindow
 from quorate.store.api import messages, store_format
 from quorate.store.api.errors import (
     Code,
@@ -405,6 +406,7 @@ class LogFollower:
 
     async def _serve(self, table: LogTable) -> None:
         polled_at = clock.now()
+        window = TransferWindow()
         while not self._is_lost:
             service = self._admit(table)
             due = min(self._next_round_at(service, polled_at), self._flush_at)
@@ -419,7 +421,10 @@ class LogFollower:
                     return
                 await self._sleep(min(due, closes_at) - clock.now())
             if self._upload is not None:
-                await self._continue_upload(table, self._upload)
+                # Calls would wait behind a window. After the last one, `close` waits for the parts.
+                await self._continue_upload(
+                    table, self._upload, window if self._is_stopping else None
+                )
 
     def _admit(self, table: LogTable) -> _Service:
         copy, head = self.reader.copy, self.reader.head
@@ -682,8 +687,10 @@ class LogFollower:
             assert copy is not None
             self._upload = snapshots.SnapshotUpload(copy.machine, copy.chain, copy.epoch)
 
-    async def _continue_upload(self, table: LogTable, upload: snapshots.SnapshotUpload) -> None:
-        if not await upload.write_next(table):
+    async def _continue_upload(
+        self, table: LogTable, upload: snapshots.SnapshotUpload, window: TransferWindow | None
+    ) -> None:
+        if not await upload.write_next(table, window):
             self._end_upload()
             # A slow flush may hold the head row for too long. The snapshot then stays due.
             with contextlib.suppress(TablesLocked):
