@@ -17,8 +17,12 @@ from quorate.recipes.keys.core import ClientCore
 from quorate.recipes.state_machines.log import MachineLog
 from quorate.store.replication.audit_log import AuditEvent, AuditLog
 from quorate.store.transports.native.admin import status
+from quorate.store.transports.postgres import snapshots
+from quorate.store.transports.postgres.follower import LogFollower
+from quorate.store.transports.postgres.sharing import STOP_S
 from support.client.helpers import spy
 from support.simulator import World, simulate, start_service
+from support.store.transports.postgres.model import connect
 from support.system.transfers import (
     KINDS,
     TIMEOUT_S,
@@ -101,6 +105,20 @@ def test_a_narrow_link_needs_at_most_a_tenth_more_than_waiting_for_each_part(kin
         assert await seconds_on_narrow_link(world, kind) <= 1.1 * WAITING_S[kind][1]
 
     simulate(scenario, seeds=3 if IS_NIGHT else 1)
+
+
+@simulate(seeds=10 if IS_NIGHT else 3)
+async def test_an_empty_replica_waits_for_no_backoff_and_no_greeting(world: World) -> None:
+    """After three seconds, the others dial it only twice a second. It calls them after a heartbeat
+    interval of 0.05 s, and its promotion may take one more. The rest is a few round trips and the
+    polling of this test. A greeting would be repeated after 0.2 s at the earliest."""
+    with small_parts():
+        async with prepared(world, "paxos-replica", random_items(20, 100)) as transfer:
+            transfer.slow_down(world, 0.002, math.inf)
+            await asyncio.sleep(3)
+            began_at = world.now
+            await transfer.run()
+            assert world.now - began_at < 0.2
 
 
 async def kill_a_source(world: World, transfer: Transfer) -> None:
@@ -226,6 +244,33 @@ def test_a_process_loads_a_store_from_postgresql_despite_a_fault(fault: str) -> 
                 await transfer.run()
 
     simulate(scenario, seeds=seeds)
+
+
+@simulate(seeds=1)
+async def test_a_process_that_closes_finishes_its_snapshot_over_a_long_link(world: World) -> None:
+    """The last write makes a snapshot of 200 parts due. One by one, they would take 6 s, and the
+    process would abandon them after 2 s. The next process would then have to read the log."""
+
+    async def write() -> None:
+        async with AsyncClient(transfer.store.where, timeout=TIMEOUT_S) as client:
+            with spy(LogFollower, "attach") as attach:
+                await client.get("filler")
+            with mock.patch.object(snapshots, "is_chosen", return_value=True):
+                await client.put("filler", b"")
+        attach.call_args.args[0].stop()  # a real process does that when its last client closes
+        await asyncio.sleep(STOP_S)
+
+    async def slots_after_snapshot() -> int:
+        with contextlib.closing(await connect("db", can_listen=False)) as table:
+            head = (await table.exchange(None, flush=False)).head
+        return head.slot - head.snapshot_slot
+
+    with small_parts():
+        async with prepared(world, "postgres-load", random_items(400, 100)) as transfer:
+            transfer.slow_down(world, ROUND_TRIP_S, math.inf)
+            await world.host("far").run(write)
+            assert await slots_after_snapshot() < 5  # before, there were more than 40
+            await transfer.run()
 
 
 @pytest.mark.parametrize("late", [6, 11])

@@ -1,7 +1,8 @@
 """The TCP connections of a node: it listens, dials, and keeps one connection to each peer.
 
 In each pair, the node whose name comes first dials until it succeeds. After a while the other one
-dials, too. A node that does not listen, such as a client, dials all others.
+dials, too, which ends the first one's backoff. A node that does not listen, such as a client, dials
+all others.
 """
 
 import asyncio
@@ -19,6 +20,7 @@ from quorate._util import name_cache
 from quorate._util.backoff import Backoff
 from quorate._util.net import DIAL_S, Address, connect_tcp, set_keepalive
 from quorate._util.scheduling import Meter, Scheduler
+from quorate._util.tasks import wait_for_event
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
@@ -112,6 +114,7 @@ class ConnectionPool:
         self._address = address
         self._all: dict[PeerConnection, None] = {}  # oldest first
         self._dialling: dict[NodeId, asyncio.Task[None]] = {}
+        self._is_dial_due: dict[NodeId, asyncio.Event] = {}  # ends the delay before an attempt
         self._server: asyncio.Server | None = None
 
     async def listen(self) -> None:
@@ -147,9 +150,16 @@ class ConnectionPool:
         """Keep a connection to `peer` from now on."""
         if peer not in self._dialling:  # two connections would replace each other forever
             loop = asyncio.get_running_loop()
-            self._dialling[peer] = loop.create_task(self._keep_dialling(peer, address))
+            is_due = self._is_dial_due[peer] = asyncio.Event()
+            self._dialling[peer] = loop.create_task(self._keep_dialling(peer, address, is_due))
 
-    async def _keep_dialling(self, peer: NodeId, address: Address) -> None:
+    def call_peers(self) -> None:
+        """Dial now those peers that dial first, unless they have connected or may be doing so."""
+        for peer, is_due in self._is_dial_due.items():
+            if self._me > peer and peer not in self.established and not self.has_handshakes:
+                is_due.set()
+
+    async def _keep_dialling(self, peer: NodeId, address: Address, is_due: asyncio.Event) -> None:
         loop = asyncio.get_running_loop()
         shortest_s, longest_s = self.limits.redial_s
         backoff = Backoff(shortest_s, longest_s, jitter=(0.5, 1.5))
@@ -157,8 +167,9 @@ class ConnectionPool:
         was_authenticated = False
         while True:
             if self._address is not None and self._me > peer:
-                delay = asyncio.sleep(random.uniform(*self.limits.dial_back_s))
+                delay = wait_for_event(is_due, random.uniform(*self.limits.dial_back_s))
                 await asyncio.gather(delay, name_cache.remember(address[0]))
+                is_due.clear()
                 if peer in self.established:
                     continue
             connection = PeerConnection(self, dial=peer)
@@ -178,12 +189,15 @@ class ConnectionPool:
             is_back = connection.authenticated and not was_authenticated
             failures = 0 if lasted or is_back else failures + 1
             was_authenticated = connection.authenticated
-            await asyncio.sleep(backoff.delay_s(failures))
+            if await wait_for_event(is_due, backoff.delay_s(failures)):
+                is_due.clear()
+                failures = 0
 
     def hang_up(self, peer: NodeId) -> None:
         """Close the connection to `peer`, and stop dialling it."""
         if (task := self._dialling.pop(peer, None)) is not None:
             task.cancel()
+            del self._is_dial_due[peer]
         if peer in self.established:
             self.established[peer].abort()
 
@@ -229,6 +243,9 @@ class ConnectionPool:
         if (earlier := self.established.get(peer)) is not None:
             earlier.abort()
         self.established[peer] = connection
+        # The peer has dialled, so it is back. It dials only rarely, and would not restore the link.
+        if connection.is_incoming and self._me < peer and peer in self._is_dial_due:
+            self._is_dial_due[peer].set()
         self.callbacks.on_writable(peer)
 
     def remove(self, connection: PeerConnection) -> None:
@@ -250,6 +267,7 @@ class PeerConnection(asyncio.Protocol):
     ) -> None:
         self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.heard_at = time.monotonic()
+        self.is_incoming = dial is None
         self._pool = pool
         self._callbacks = pool.callbacks
         self.link = pool.callbacks.new_link(dial)

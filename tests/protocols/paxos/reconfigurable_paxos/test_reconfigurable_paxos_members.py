@@ -223,7 +223,8 @@ def test_after_fetching_a_state_a_node_takes_the_log_from_the_leader() -> None:
     )
     cast.take("n3", Start())
     settle(cast)
-    cast.say("n3", "n3", SnapshotRestored(1, value_of(cast.actors["n1"].members)))
+    effects = cast.say("n3", "n3", SnapshotRestored(1, value_of(cast.actors["n1"].members)))
+    assert Send("n1", CatchUp(1)) in effects
     for timer in (("n1", "heartbeat"), ("n3", "greet")) * 3:
         cast.ring(*timer)
         cast.run(lost=lambda src, to, msg: src == "n1" and isinstance(msg, Learn))  # a slow link
