@@ -32,6 +32,7 @@ class FakeNode:
         self.compact = mock.Mock()
         self.recheck_free_space = mock.Mock()
         self.extend_timer = mock.Mock()
+        self.expire_timer = mock.Mock()
         self.running_sync_s = 0.0
         self.usual_sync_s = 0.0
         self.fail = mock.Mock()
