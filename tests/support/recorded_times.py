@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-BUDGET_S = 330.0
+BUDGET_S = 300.0
 """The recorded time of all quick tests together. On two cores, three workers share it."""
 LONGEST_S = 10.0
 """No test that takes longer is quick."""
