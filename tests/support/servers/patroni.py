@@ -4,6 +4,7 @@ import contextlib
 import json
 import signal
 import sys
+import sysconfig
 from collections.abc import Mapping
 from pathlib import Path
 from subprocess import TimeoutExpired
@@ -79,7 +80,10 @@ class Patroni(Postgres):
         (self.directory / "patroni.yml").write_text(json.dumps(config))
 
     def _command(self) -> list[str]:
-        return [sys.executable, "-m", "patroni", "patroni.yml"]
+        # The environment's Python may be a link that leads through /root, as with pyenv, and the
+        # server's user cannot follow that.
+        python, packages = Path(sys.executable).resolve(), sysconfig.get_path("purelib")
+        return ["env", f"PYTHONPATH={packages}", str(python), "-m", "patroni", "patroni.yml"]
 
     def _signal(self, number: signal.Signals) -> list[int]:
         """Also reach PostgreSQL, which Patroni detaches from itself."""
