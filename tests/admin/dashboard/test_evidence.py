@@ -54,7 +54,7 @@ def test_a_suspended_server_is_disconnected_and_a_hidden_page_claims_nothing(
             finally:
                 ui.resume()
             expect(health).to_have_text("Healthy")
-            expect(state).to_have_text("paused")
+            expect(state).to_have_text(["paused"])  # until its function ends, it is running too
 
             # A hidden page stops polling, but its title remains in the bar of tabs.
             page.evaluate("""() => {
