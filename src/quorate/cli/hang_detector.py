@@ -84,7 +84,7 @@ def _user_frames(frame: FrameType | None) -> list[FrameType]:
         package = str(frame.f_globals.get("__name__")).partition(".")[0]
         if file not in files and package == "quorate":
             called = len(frames)
-        elif file in files or any(_is_in(Path(file), folder / package) for folder in folders):
+        elif file in files or not folders.isdisjoint(_roots(Path(file), package)):
             frames.append(frame)
         elif _is_top_level(frame) and not frames:
             return []
@@ -92,8 +92,10 @@ def _user_frames(frame: FrameType | None) -> list[FrameType]:
     return frames[:called]
 
 
-def _is_in(file: Path, package: Path) -> bool:
-    return file.with_suffix("") == package or package in file.parents
+def _roots(file: Path, package: str) -> Iterator[Path]:
+    """Yield the folders from which a file may have been imported, as a part of this package."""
+    # A sample must be quick however many files are loaded, or the next one would interrupt it.
+    return (it.parent for it in (file.with_suffix(""), *file.parents) if it.name == package)
 
 
 def _is_top_level(frame: FrameType) -> bool:
