@@ -42,6 +42,7 @@ def client(cluster):
         ("0.3.0+6eca920ed", "repeated"),
         ("0.4.0", "rejected"),
         ("0.4.0+7be705b01", "rejected"),
+        ("0.5.0", "rejected"),
     ],
 )
 def test_the_keys_of_a_release_stop_each_call(client, postgres_server, version, of_others):

@@ -3,7 +3,7 @@
 import contextlib
 import sqlite3
 from collections.abc import Iterator
-from datetime import UTC
+from datetime import datetime
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -64,10 +64,10 @@ def test_scheduled_messages_go_on(version: str) -> None:
     outbox = quorate.sql.Outbox("reminders")
     with recorded_tables(version) as database:
         expected = recorded(version, "scheduled.json")
-        # The recordings have each time in UTC, and not in the zone of its schedule.
-        listed = [
-            it._replace(scheduled=it.scheduled.astimezone(UTC)) for it in outbox.scheduled(database)
-        ]
+        # Releases up to 0.4.0 have listed each time in UTC, and not in the zone of its schedule.
+        zones = (datetime.fromisoformat(it["scheduled"]).tzinfo for it in expected)
+        pairs = zip(outbox.scheduled(database), zones, strict=True)
+        listed = [it._replace(scheduled=it.scheduled.astimezone(zone)) for it, zone in pairs]
         assert list(changes(expected, meaning(listed))) == []
 
         sql = adapt(database)

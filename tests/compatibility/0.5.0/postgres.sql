@@ -1,0 +1,660 @@
+SET check_function_bodies = false;
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE SCHEMA quorate;
+CREATE FUNCTION quorate.quorate_append(_store text, _format integer, _epoch bigint, _entry bytea, _new_epoch bigint, _only_after bigint, _deadline_ms bigint, _now_max_ms bigint, _channels text[]) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    tail record;
+    clock bigint;
+    channel text;
+    ignored text; -- unlike PERFORM, an assignment does not start the executor
+BEGIN
+    -- When a lease expires, all processes try to append after the same slot. Those that come too
+    -- late must not queue for the lock, where they would delay other renewals.
+    IF _only_after IS NOT NULL THEN
+        PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _only_after + 1;
+        IF FOUND THEN
+            RETURN 0;
+        END IF;
+    END IF;
+    ignored := "quorate".quorate_lock(_store, 'append');
+    SELECT head.xmin, format, epoch, txid, instance, timeline,
+        coalesce(last.slot, head.slot) AS slot, coalesce(last.chain, head.chain) AS chain,
+        coalesce(last.log_bytes, head.log_bytes) AS log_bytes,
+        coalesce(last.now_ms, head.now_ms) AS now_ms,
+        coalesce(last.clock_ms, head.clock_ms) AS clock_ms
+    INTO tail FROM "quorate".quorate_head head LEFT JOIN LATERAL (
+        SELECT * FROM "quorate".quorate_log
+        WHERE store = _store AND slot > head.slot ORDER BY slot DESC LIMIT 1
+    ) last ON true WHERE head.store = _store;
+    clock := "quorate".quorate_clock();
+    IF NOT FOUND OR tail.format > _format OR tail.epoch <> _epoch OR tail.slot <> _only_after
+        OR clock > _deadline_ms
+    THEN
+        RETURN 0;
+    END IF;
+    IF _new_epoch IS NULL
+        AND NOT "quorate".quorate_is_intact(tail.xmin, tail.txid, tail.instance, tail.timeline)
+    THEN
+        RETURN 0;
+    END IF;
+    tail.slot := tail.slot + 1;
+    tail.log_bytes := tail.log_bytes + length(_entry);
+    tail.now_ms := greatest(tail.now_ms, least(tail.now_ms + clock - tail.clock_ms, _now_max_ms));
+    tail.chain := ('x' || left(encode(
+        sha256(int8send(tail.chain) || int8send(tail.now_ms) || _entry), 'hex'
+    ), 16))::bit(64)::bigint;
+    INSERT INTO "quorate".quorate_log
+    VALUES (_store, tail.slot, tail.chain, tail.log_bytes, tail.now_ms, clock, _entry);
+    IF _new_epoch IS NULL THEN
+        ignored := set_config('synchronous_commit', 'off', true);
+    ELSE
+        ignored := "quorate".quorate_begin();
+        UPDATE "quorate".quorate_head
+        SET slot = tail.slot, chain = tail.chain, log_bytes = tail.log_bytes, now_ms = tail.now_ms,
+            clock_ms = clock, txid = txid_current(), instance = "quorate".quorate_instance(),
+            timeline = "quorate".quorate_timeline(), epoch = _new_epoch, previous_epoch = epoch,
+            epoch_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
+        WHERE store = _store;
+    END IF;
+    FOREACH channel IN ARRAY _channels LOOP
+        ignored := pg_notify(channel, tail.slot::text);
+    END LOOP;
+    -- To notify, the commit takes a lock that all databases of the server share.
+    ignored := set_config('lock_timeout', '100', true);
+    RETURN tail.slot;
+END $$;
+CREATE FUNCTION quorate.quorate_await_confirmation(_store text, _slot bigint, _chain bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    next_slot bigint;
+BEGIN
+    -- Since the client has read that slot, a pooler may have moved it to a server with another log.
+    PERFORM FROM "quorate".quorate_log WHERE store = _store AND slot = _slot AND chain = _chain;
+    IF NOT FOUND THEN
+        RAISE 'the log has changed since it was read';
+    END IF;
+    FOR attempt IN 1..3 LOOP
+        FOR poll IN 1..25 LOOP
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM pg_sleep(poll / 1000.0);
+        END LOOP;
+        SELECT slot + 1 INTO next_slot FROM "quorate".quorate_head WHERE store = _store;
+        IF "quorate".quorate_await_flush(_store, next_slot) THEN
+            PERFORM FROM "quorate".quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM "quorate".quorate_begin();
+            UPDATE "quorate".quorate_head head SET txid = txid_current() WHERE store = _store
+                AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline);
+            EXIT WHEN NOT FOUND;
+            RETURN false;
+        END IF;
+    END LOOP;
+    RAISE lock_not_available USING MESSAGE = 'timed out waiting for the synchronous standby';
+END $$;
+CREATE FUNCTION quorate.quorate_await_flush(_store text, _slot bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    timeout text := current_setting('lock_timeout');
+    timeout_ms bigint := date_part('epoch', timeout::interval) * 1000;
+    flushed bigint;
+    seen bigint;
+    moved_ms bigint;
+    polls integer := 0;
+    ignored text;
+BEGIN
+    BEGIN
+        ignored := set_config('lock_timeout', (timeout_ms / 20)::text, true);
+        ignored := "quorate".quorate_lock(_store, 'flush');
+        ignored := set_config('lock_timeout', timeout, true);
+        RETURN true;
+    EXCEPTION WHEN lock_not_available THEN
+    END;
+    LOOP
+        SELECT slot INTO flushed FROM "quorate".quorate_head WHERE store = _store;
+        IF NOT FOUND OR flushed >= _slot THEN
+            RETURN false;
+        ELSIF pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+            RAISE INFO 'flushing';
+            RETURN true;
+        ELSIF flushed IS DISTINCT FROM seen THEN
+            seen := flushed;
+            moved_ms := "quorate".quorate_clock();
+        ELSIF abs("quorate".quorate_clock() - moved_ms) > 4.5 * timeout_ms THEN
+            RAISE lock_not_available USING MESSAGE = 'timed out waiting for another commit';
+        END IF;
+        polls := polls + 1;
+        IF polls % 25 = 0 THEN
+            RAISE INFO 'waiting for another commit';
+        END IF;
+        ignored := pg_sleep(0.02);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_begin() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    ignored text;
+BEGIN
+    IF current_setting('synchronous_commit') NOT IN ('on', 'remote_apply') THEN
+        ignored := set_config('synchronous_commit', 'on', true);
+    END IF;
+    -- Only a warning tells the client that the wait for a standby was cancelled.
+    IF current_setting('client_min_messages') = 'error' THEN
+        ignored := set_config('client_min_messages', 'warning', true);
+    END IF;
+END $$;
+CREATE FUNCTION quorate.quorate_clock() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT (date_part('epoch', clock_timestamp()) * 1000)::bigint
+$$;
+CREATE FUNCTION quorate.quorate_confirm(_store text, _slot bigint, _chain bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    ignored text := set_config('synchronous_commit', 'off', true);
+BEGIN
+    UPDATE "quorate".quorate_log SET is_confirmed = true
+    WHERE store = _store AND slot = _slot AND chain = _chain;
+END $$;
+CREATE FUNCTION quorate.quorate_create(_store text, _format integer, _grace_ms bigint, _epoch bigint, _now_ms bigint, _writer bigint, _parts integer) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    -- The lock keeps a late append to an earlier store of this name out of the new log.
+    PERFORM "quorate".quorate_begin(), "quorate".quorate_lock(_store, 'append');
+    INSERT INTO "quorate".quorate_head (
+        store, format, grace_ms, chain, now_ms, clock_ms, txid, instance, timeline, epoch,
+        snapshot_writer, snapshot_parts
+    ) SELECT
+        _store, _format, _grace_ms, _epoch, _now_ms, "quorate".quorate_clock(), txid_current(),
+        "quorate".quorate_instance(), "quorate".quorate_timeline(), _epoch, _writer, _parts
+    WHERE _parts = (
+        SELECT count(*) FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, 0, _writer)
+    ) ON CONFLICT (store) DO NOTHING;
+    IF NOT FOUND THEN
+        DELETE FROM "quorate".quorate_snapshot WHERE (store, slot, writer) = (_store, 0, _writer);
+        RETURN false;
+    END IF;
+    -- The rest of an earlier store whose head row was deleted.
+    DELETE FROM "quorate".quorate_log WHERE store = _store;
+    DELETE FROM "quorate".quorate_snapshot WHERE store = _store AND writer <> _writer;
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_flush(_store text, _delay_ms integer) RETURNS bigint
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    awaited bigint;
+    flushed_chain bigint;
+    ignored text;
+BEGIN
+    SELECT slot INTO awaited FROM "quorate".quorate_log
+    WHERE store = _store AND slot > (SELECT slot FROM "quorate".quorate_head WHERE store = _store)
+    ORDER BY slot DESC LIMIT 1;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF NOT pg_try_advisory_xact_lock(hashtext('"quorate".flush'), hashtext(_store)) THEN
+        IF NOT "quorate".quorate_await_flush(_store, awaited) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF _delay_ms > 0 THEN
+        PERFORM pg_sleep(_delay_ms / 1000.0) FROM "quorate".quorate_head
+        WHERE store = _store AND slot < awaited;
+    END IF;
+    ignored := "quorate".quorate_begin();
+    -- A moved log is left to the epoch change. This update would make it look intact, and
+    -- nobody would wait for the holders whose locks the failover has lost.
+    UPDATE "quorate".quorate_head head
+    SET (slot, chain, log_bytes, now_ms, clock_ms) = (
+            SELECT slot, chain, log_bytes, now_ms, clock_ms FROM "quorate".quorate_log
+            WHERE store = _store ORDER BY slot DESC LIMIT 1
+        ), txid = txid_current(), instance = "quorate".quorate_instance()
+    WHERE store = _store AND slot < awaited
+        AND "quorate".quorate_is_intact(head.xmin, txid, instance, timeline)
+    RETURNING chain INTO flushed_chain;
+    RETURN flushed_chain;
+END $$;
+CREATE FUNCTION quorate.quorate_instance() RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint::text || '/'
+        || rtrim(pg_relation_filepath('pg_catalog.pg_am'), '0123456789')
+$$;
+CREATE FUNCTION quorate.quorate_is_intact(_xmin xid, _txid bigint, _instance text, _timeline text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF _xmin::text::bigint <> _txid % 4294967296 THEN
+        RETURN false;
+    ELSIF _instance = "quorate".quorate_instance() THEN
+        RETURN true;
+    END IF;
+    RETURN coalesce(_timeline = "quorate".quorate_timeline(), false);
+END $$;
+CREATE FUNCTION quorate.quorate_listen(_added text[], _removed text[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    channel text;
+BEGIN
+    FOREACH channel IN ARRAY _removed LOOP
+        EXECUTE format('UNLISTEN %I', channel);
+    END LOOP;
+    FOREACH channel IN ARRAY _added LOOP
+        EXECUTE format('LISTEN %I', channel);
+    END LOOP;
+END $$;
+CREATE FUNCTION quorate.quorate_lock(_store text, _purpose text) RETURNS void
+    LANGUAGE sql
+    AS $$
+    SELECT pg_advisory_xact_lock(hashtext('"quorate".' || _purpose), hashtext(_store))
+$$;
+CREATE FUNCTION quorate.quorate_publish(_store text, _slot bigint, _chain bigint, _writer bigint, _parts integer, _kept_ms bigint, _kept_bytes bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    head record;
+    covered_bytes bigint;
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true);
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    SELECT log_bytes INTO covered_bytes FROM "quorate".quorate_log
+    WHERE (store, slot, chain) = (_store, _slot, _chain);
+    IF covered_bytes IS NULL OR _slot <= head.snapshot_slot
+        OR NOT "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)
+        OR _parts <> (
+            SELECT count(*) FROM "quorate".quorate_snapshot
+            WHERE (store, slot, writer) = (_store, _slot, _writer)
+        )
+    THEN
+        DELETE FROM "quorate".quorate_snapshot
+        WHERE (store, slot, writer) = (_store, _slot, _writer);
+        RETURN false;
+    END IF;
+    UPDATE "quorate".quorate_head
+    SET snapshot_slot = _slot, snapshot_writer = _writer, snapshot_parts = _parts,
+        snapshot_log_bytes = covered_bytes, txid = txid_current()
+    WHERE store = _store;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot <= head.snapshot_slot
+        AND (now_ms <= head.now_ms - _kept_ms OR log_bytes <= head.log_bytes - _kept_bytes);
+    DELETE FROM "quorate".quorate_snapshot
+    WHERE store = _store AND slot <= _slot AND writer NOT IN (_writer, head.snapshot_writer);
+    RETURN true;
+END $$;
+CREATE FUNCTION quorate.quorate_read(_store text, _after bigint, _bytes_max bigint) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    head record;
+    entries bytea;
+    confirmed boolean := true;
+BEGIN
+    IF pg_is_in_recovery() THEN
+        RAISE read_only_sql_transaction USING MESSAGE = 'the server is a standby';
+    END IF;
+    SELECT xmin, * INTO head FROM "quorate".quorate_head WHERE store = _store;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF head.slot > _after THEN
+        SELECT string_agg(
+            int8send(chain) || int8send(now_ms) || int4send(length(entry)) || entry,
+            '' ORDER BY slot
+        ) INTO entries FROM "quorate".quorate_log
+        WHERE store = _store AND slot BETWEEN _after + 1 AND least(_after + 500, head.slot)
+            AND log_bytes < coalesce(_bytes_max, 1048576) + (
+                SELECT log_bytes FROM "quorate".quorate_log
+                WHERE store = _store AND slot = _after + 1
+            );
+    END IF;
+    IF length(entries) > _bytes_max THEN
+        RETURN '';
+    END IF;
+    IF head.slot > 0 AND current_setting('synchronous_standby_names') <> '' THEN
+        SELECT is_confirmed INTO confirmed FROM "quorate".quorate_log
+        WHERE store = _store AND slot = head.slot;
+    END IF;
+    RETURN convert_to('[' || concat_ws(',',
+        head.format, head.grace_ms, head.slot, head.chain, head.log_bytes, head.now_ms,
+        head.clock_ms, "quorate".quorate_clock(),
+        "quorate".quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)::text,
+        head.epoch, head.previous_epoch, head.epoch_slot, head.grace_until_ms,
+        head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes,
+        confirmed::text
+    ) || ']', 'SQL_ASCII') || coalesce(entries, '');
+END $$;
+CREATE FUNCTION quorate.quorate_timeline() RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN (SELECT system_identifier FROM pg_control_system()) || '/'
+        || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/'
+        || (SELECT oid FROM pg_database WHERE datname = current_database());
+EXCEPTION WHEN OTHERS THEN
+    RETURN NULL;
+END $$;
+CREATE FUNCTION quorate.quorate_try_write(_store text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM "quorate".quorate_begin();
+    LOCK TABLE "quorate".quorate_head, "quorate".quorate_log, "quorate".quorate_snapshot
+    IN ROW EXCLUSIVE MODE;
+    BEGIN -- the rollback releases this lock, so that appends do not wait for a slow commit
+        PERFORM "quorate".quorate_lock(_store, 'append');
+        RAISE raise_exception;
+    EXCEPTION WHEN raise_exception THEN
+    END;
+    PERFORM "quorate".quorate_lock(_store, 'flush');
+    PERFORM FROM "quorate".quorate_head WHERE store = _store FOR UPDATE;
+    INSERT INTO "quorate".quorate_log
+    SELECT _store, -1, 0, 0, 0, 0, string_agg(sha256(int4send(n)), '')
+    FROM generate_series(1, 1024) n;
+    DELETE FROM "quorate".quorate_log WHERE store = _store AND slot = -1;
+END $$;
+CREATE FUNCTION quorate.quorate_write_part(_store text, _slot bigint, _writer bigint, _part integer, _data bytea, _lock_timeout text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM set_config('synchronous_commit', 'off', true),
+        set_config('lock_timeout', _lock_timeout, true);
+    INSERT INTO "quorate".quorate_snapshot VALUES (_store, _slot, _writer, _part, _data);
+END $$;
+CREATE TABLE quorate.quorate_head (
+    store text NOT NULL,
+    format integer NOT NULL,
+    grace_ms bigint NOT NULL,
+    slot bigint DEFAULT 0 NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint DEFAULT 0 NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    txid bigint NOT NULL,
+    instance text NOT NULL,
+    timeline text,
+    epoch bigint NOT NULL,
+    previous_epoch bigint DEFAULT 0 NOT NULL,
+    epoch_slot bigint DEFAULT 0 NOT NULL,
+    grace_until_ms bigint DEFAULT 0 NOT NULL,
+    snapshot_slot bigint DEFAULT 0 NOT NULL,
+    snapshot_writer bigint NOT NULL,
+    snapshot_parts integer NOT NULL,
+    snapshot_log_bytes bigint DEFAULT 0 NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_log (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    chain bigint NOT NULL,
+    log_bytes bigint NOT NULL,
+    now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
+    entry bytea NOT NULL,
+    is_confirmed boolean DEFAULT false NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+CREATE TABLE quorate.quorate_snapshot (
+    store text NOT NULL,
+    slot bigint NOT NULL,
+    writer bigint NOT NULL,
+    part integer NOT NULL,
+    data bytea NOT NULL
+)
+WITH (vacuum_truncate=off, toast.vacuum_truncate=off);
+INSERT INTO quorate.quorate_head VALUES ('retired', 1, 20000, 6, -1704943374862089584, 377, 116, 1799582361286, 744, '1799582360935733/base/16384/', 'run 7729147382170318038/00000001/16384/1799582359935190', 930068294321649612, 930068294188435471, 2, 20032, 0, 2171716727957811820, 2, 0);
+INSERT INTO quorate.quorate_head VALUES ('default', 1, 20000, 201, 1885572687311070217, 35891, 3134, 1799582364479, 1166, '1799582360935733/base/16384/', 'run 7729147382170318038/00000001/16384/1799582359935190', 930068294923410357, 0, 0, 0, 120, 3548332705338910466, 5, 23079);
+INSERT INTO quorate.quorate_log VALUES ('retired', 1, -995763022397972149, 78, 10, 1799582361180, '\x970093000500cf0ce8442f93f4880f009196a177cf27601df7ead723c10101ce005d94399291049c01c4066265666f7265c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 2, 8446880711588107831, 97, 32, 1799582361202, '\x970193000500000090cf0ce8442f9be537cc00', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 3, -4296878499362638058, 178, 64, 1799582361234, '\x970093000500cf75395940f24ed637ce148f51439196a177cf1f40c514ba22adc10101ce005d946e9291049c01c4056166746572c4107468652065706f6368206368616e67650000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 4, -7120385334571984513, 219, 68, 1799582361238, '\x970093000500d3c45e6bc54a79f716ce28cac46e9196a177cf1f40c514ba22adc10303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 5, -7046118908783236286, 336, 110, 1799582361280, '\x970093000500d39d2f4f437cef997fce28cac46e9196a177cf10672e0201e076840101ce005d949b929104950b9195c40e71756f726174652f6c6f636b732f030000c40e71756f726174652f6c6f636b7330919c01c40f71756f726174652f72657469726564c4000000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('retired', 6, -1704943374862089584, 377, 116, 1799582361286, '\x970093000500d39e37282f34cfeb42ce9e2c857e9196a177cf10672e0201e076840303009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 1, -398150456265018326, 71, 9, 1799582361354, '\x970093000500cf0ce8442fbfc35bb5009196a177cf3a17ee132a1ec5790101ce005d94e79291049c01c40c66697273742f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 2, -8539169534386971727, 146, 13, 1799582361358, '\x970093000500d3fa797c44ff29f42acecba453189196a177cf3a17ee132a1ec5790303ce005d94eb919c01c40c66697273742f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 3, -628256217605607675, 218, 15, 1799582361360, '\x970093000500d3897ec68d0a06dbb1ce4cf0febf9196a177cf3a17ee132a1ec5790404ce005d94ee919c01c40a66697273742f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 4, -5544798791013274717, 279, 17, 1799582361362, '\x970093000500d3f747fc4c79afef05cef65a1d149196a177cf3a17ee132a1ec5790505ce005d94ef919602c40a66697273742f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 5, 1640888830890010274, 407, 21, 1799582361366, '\x970093000500d3b30ceae08ea36ba3cebc3a74ed9196a177cf3a17ee132a1ec5790606ce005d94f391950b9195c40c66697273742f636f6c6f75720000c405677265656ec0929c01c40b66697273742f656d707479c4000000c2c200c2c2c2009c01c40b66697273742f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 6, 1361776474078743502, 488, 24, 1799582361369, '\x970093000500cf16c59bb2a91ae6a2ce02bdc2489196a177cf3a17ee132a1ec5790707ce005d94f6919c01c40e66697273742f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 7, 5130779955606520949, 538, 26, 1799582361371, '\x970093000500cf12e6007cf8f28bcece0bec7a369196a177cf3a17ee132a1ec5790808ce005d94f891940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 8, 4028707103946399793, 695, 42, 1799582361387, '\x970093000500cf4734312f829f0475ce0bec7a369196a177cf3a17ee132a1ec5790909ce005d9507919c01c41b71756f726174652f6c6f636b732f66697273742532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e333834393130382c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 9, -7560487858510044345, 971, 46, 1799582361391, '\x970093000500cf37e8d7c41ad16031cea58467319196a177cf3a17ee132a1ec5790a0ace005d950c91950b9195c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f303030303030303030303030303030370400cf0ce8442fbfc35bb7c0919c01c42b71756f726174652f6c6f636b732f66697273742532306c6f636b2f30303030303030303030303030303037c4677b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e333834393130382c227065726d697473223a312c2276616c7565223a226148523063446f764c325a70636e4e304f6a67774d44413d227dcf0ce8442fbfc35bb700c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 10, -8156847589906416035, 1132, 53, 1799582361398, '\x970093000500d39713c05990dae347ceb9ebc9329196a177cf3a17ee132a1ec5790b0bce005d9513919c01c42071756f726174652f6c6f636b732f666972737425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e3339373037382c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 11, -1999299141884698904, 1306, 56, 1799582361401, '\x970093000500d38ecd0e5574a07e5dce074f714d9196a177cf3a17ee132a1ec5790c0cce005d9516919c01c42471756f726174652f6c6f636b732f66697273742532307368617265642532306c6f636b2fc44c7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e3339393935372c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 12, -4863108984722767246, 1495, 58, 1799582361403, '\x970093000500d3e4411005f0381ee8ce823eb4ad9196a177cf3a17ee132a1ec5790d0dce005d951991950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a226669727374227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 13, 2476799548978517217, 1704, 62, 1799582361407, '\x970093000500d3bc82c424ed96c272ce8f360e049196a177cf3a17ee132a1ec5790e0ece005d951c91950b90919c01c42471756f726174652f7374617475732f66697273742532306f7574626f782f6f7574626f78c4657b2274797065223a226f7574626f78222c226e616d65223a226669727374206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a312c2274696d65223a313739393538323336312e343035303531357d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 14, 6228087573784958078, 1926, 65, 1799582361410, '\x970093000500cf225f5c1130b654e1ce5a544f229196a177cf3a17ee132a1ec5790f0fce005d951f91950b90919c01c42871756f726174652f7374617475732f666972737425323064617461626173652f696e2d646f756274c46e7b2274797065223a22696e2d646f756274222c226e616d65223a226669727374206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d2c2274696d65223a313739393538323336312e343038353431327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 15, 1127097187148766020, 2069, 149, 1799582361494, '\x970093000500cf566e9ca6897a147ecedfc0c17f9196a177cf20868e6a91b26fff0101ce005d95749291049c01c44371756f726174652f6a6f62732f66697273742532306a6f622f776f726b6572732f613365313162396463376435313164302f626461616266656534396336336464312fc40e22636c69656e743a32353637382200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 16, 7810414455510446815, 3464, 153, 1799582361498, '\x970093000500cf0fa440eb8b581b44cef12c146d9196a177cf20868e6a91b26fff0303ce005d957791950b9495c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430020000c095c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430020000c095c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f66697273742532306a6f622f76657273696f6e732f61336531316239646337643531316430c5012f7b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c4d37b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e3439373239392c2273747265616b5f7374617274223a313739393538323336312e3439373239397d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f66697273742532307368617264732f76657273696f6e732f61336531316239646337643531316430c4f57b2270726f6772616d223a2261336531316239646337643531316430222c22686f6d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c49e7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 17, -4103039997191361414, 3630, 160, 1799582361505, '\x970093000500cf6c642a90e146b2dfce835899109196a177cf20868e6a91b26fff0404ce005d957e919c01c41d71756f726174652f6c6f636b732f66697273742532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e353034303237342c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 18, -2731854551659570192, 3960, 165, 1799582361510, '\x970093000500d3c70f12dc84306c7ace9322f5619196a177cf20868e6a91b26fff0505ce005d958491950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f737461746502000fc0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4b97b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431342c2261646d6974746564223a3930383236393831393236303934347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 19, 3995902020678902785, 4335, 207, 1799582361552, '\x970093000500d3da1680c25e4c1bf0cebe4f05c79196a177cf20868e6a91b26fff0606ce005d95ae929c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e353531353337352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262646161626665653439633633646431227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e353531363233382c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262646161626665653439633633646431227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 20, -1427595383524208517, 5082, 213, 1799582361558, '\x970093000500cf37744bb773d4e401ce44db2a1e9196a177cf20868e6a91b26fff0808ce005d95b492950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431342c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303934367d2c2261646d6974746564223a3930383236393831393236303934347d0000c2c200c2c2c20090cf0ce8442fbfc35bb5950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020011c0919c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c4fa7b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431342c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303934377d2c2261646d6974746564223a3930383236393831393236303934347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 21, -3253414190162150086, 5432, 220, 1799582361565, '\x970093000500d3ec30298ffa0d507bcef7a8e1b49196a177cf20868e6a91b26fff0a0ace005d95ba91950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f303030303030303030303030303031320400cf0ce8442fbfc35bbdc0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246302f30303030303030303030303030303132c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e353531353337352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262646161626665653439633633646431222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bbd00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 22, 4074897780242928152, 5782, 223, 1799582361568, '\x970093000500d3d2d98d08082b7d3acefb232da59196a177cf20868e6a91b26fff0b0bce005d95bd91950b9195c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f303030303030303030303030303031330400cf0ce8442fbfc35bbec0919c01c43c71756f726174652f6c6f636b732f66697273742532307368617264732532467368617264732d32253246312f30303030303030303030303030303133c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e353531363233382c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2262646161626665653439633633646431222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bbe00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 23, -4409557433842409214, 6509, 230, 1799582361575, '\x970093000500cf388cf1f0ff685218ce73e07df29196a177cf20868e6a91b26fff0c0cce005d95c591950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020014c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f30c501117b226964223a226669727374207368617264732f7368617264732d322f302f323032372d30312d31305431313a35393a32312e3536325a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32312e3536323339375a222c2273746172746564223a22323032372d30312d31305431313a35393a32312e3536323339375a222c22656e646564223a22323032372d30312d31305431313a35393a32312e3536343033385a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431342c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303934367d2c2261646d6974746564223a3930383236393831393236303934347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 24, 6722226285714164748, 6957, 257, 1799582361602, '\x970093000500d3c2ce1ae07323e102cec6db6c449196a177cf3a17ee132a1ec5791010ce005d95e091950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502000fc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501347b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e3439373239392c2273747265616b5f7374617274223a313739393538323336312e3439373239392c2272756e73223a5b7b227363686564756c6564223a313739393538323336312e302c2274726967676572223a226d616e75616c2d6336663438356537227d5d2c226c6173745f74726967676572223a226d616e75616c2d6336663438356537227d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 25, 6707127531149338458, 7110, 261, 1799582361606, '\x970093000500cf5d4a2530e3c94c0ccebee1f50c9196a177cf20868e6a91b26fff0d0dce005d95e4919c01c41a71756f726174652f6c6f636b732f66697273742532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336312e3630353835332c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 26, -5089880310431165548, 7731, 272, 1799582361617, '\x970093000500cf5d1480f42566275ace9165f0839196a177cf20868e6a91b26fff0e0ece005d95ef91950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465020018c0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501e17b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e3439373239392c2273747265616b5f7374617274223a313739393538323336312e3439373239392c2272756e73223a5b7b227363686564756c6564223a313739393538323336312e302c2274726967676572223a226d616e75616c2d6336663438356537222c2273746172746564223a313739393538323336312e363136373836352c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383236393831393236303935332c22776f726b6572223a22636c69656e743a3235363738222c2273746172746564223a313739393538323336312e363136373836357d7d5d2c226c6173745f74726967676572223a226d616e75616c2d6336663438356537222c226f776e6572223a2262646161626665653439633633646431222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 27, 7071163513612187879, 8494, 281, 1799582361626, '\x970093000500d3b95d1cd3337ed394ceac4c42ae9196a177cf20868e6a91b26fff0f0fce005d95f891950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001ac0929c01c41a71756f726174652f72756e732f66697273742532306a6f622f30c4ef7b226964223a226669727374206a6f622f323032372d30312d31305431313a35393a32315a2f6d616e75616c2d6336663438356537222c227363686564756c6564223a22323032372d30312d31305431313a35393a32315a222c2273746172746564223a22323032372d30312d31305431313a35393a32312e3631363738365a222c22656e646564223a22323032372d30312d31305431313a35393a32312e3632303231335a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501577b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e3439373239392c2273747265616b5f7374617274223a313739393538323336312e3439373239392c226c6173745f74726967676572223a226d616e75616c2d6336663438356537222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336312e302c226f776e6572223a2262646161626665653439633633646431222c226c6173745f656e646564223a313739393538323336312e3632303231337d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 28, 5147072946490319308, 8549, 286, 1799582361631, '\x970093000500cf6221d1c0418eb8e7ce73dc7c609196a177cf20868e6a91b26fff1010ce005d95fc919327cf0ce8442fbfc35bbfc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 29, -8398855794876921606, 8604, 381, 1799582361726, '\x970093000500cf476e1393109421cccef1a4f26c9196a177cf20868e6a91b26fff1111ce005d965c919327cf0ce8442fbfc35bbbc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 30, 2941533680026187684, 8671, 382, 1799582361727, '\x970093000500cf476e1393109421cccef1a4f26c9196a177cf20868e6a91b26fff1211ce005d965c929327cf0ce8442fbfc35bbdc29327cf0ce8442fbfc35bbec20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 31, -2069258090312673968, 8726, 384, 1799582361729, '\x970093000500cf28d26d4c0ccef7a4ce3f50f8819196a177cf20868e6a91b26fff1414ce005d965f919327cf0ce8442fbfc35bbcc20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 32, -3036900266017607635, 9453, 388, 1799582361733, '\x970093000500d3e34884baf24f5550ce032b77969196a177cf20868e6a91b26fff1515ce005d966191950b9195c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465020017c0929c01c41d71756f726174652f72756e732f66697273742532307368617264732f31c501117b226964223a226669727374207368617264732f7368617264732d322f312f323032372d30312d31305431313a35393a32312e3536335a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32312e3536333337335a222c2273746172746564223a22323032372d30312d31305431313a35393a32312e3536333337335a222c22656e646564223a22323032372d30312d31305431313a35393a32312e3536373131345a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f66697273742532307368617264732f7374617465c501077b226e616d65223a22666972737420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e343937333431342c2273747265616b5f7374617274223a313739393538323336312e343937333431342c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303934367d2c2261646d6974746564223a3930383236393831393236303934347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 33, 2446622440980121245, 9494, 390, 1799582361735, '\x970093000500d3d5dac34c59bb302dce0c96b23d9196a177cf20868e6a91b26fff1616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 34, -5123418335423812446, 9994, 393, 1799582361738, '\x970093000500cf21f42625b61e869dce0c96b23d9196a177cf3a17ee132a1ec5791111ce005d966791950b9195c41e71756f726174652f6a6f62732f66697273742532306a6f622f737461746502001bc0919c01c41e71756f726174652f6a6f62732f66697273742532306a6f622f7374617465c501687b226e616d65223a226669727374206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336312e3439373239392c2273747265616b5f7374617274223a313739393538323336312e3439373239392c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d6336663438356537222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336312e302c226f776e6572223a2262646161626665653439633633646431222c226c6173745f656e646564223a313739393538323336312e3632303231337d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 35, -2284578963518397595, 10052, 394, 1799582361739, '\x970093000500d3b8e5f62b41572ca2ce0b7606439196a177cf3a17ee132a1ec5791212ce005d9669919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 36, -5410188060975831375, 10110, 396, 1799582361741, '\x970093000500d3e04b8b897227e365ce0b7606439196a177cf3a17ee132a1ec5791313ce005d966a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 37, -8666745316006829390, 10168, 398, 1799582361743, '\x970093000500d3b4eb269f7979e6b1ce0b7606439196a177cf3a17ee132a1ec5791414ce005d966c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 38, 7403950065899403610, 10226, 399, 1799582361744, '\x970093000500d387b9890db0a1e2b2ce0b7606439196a177cf3a17ee132a1ec5791515ce005d966e919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 39, 8960860819310372760, 10284, 400, 1799582361745, '\x970093000500cf66c01d5b6ca9f95ace0b7606439196a177cf3a17ee132a1ec5791616ce005d966f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 40, -7444808576095397820, 10342, 402, 1799582361747, '\x970093000500cf7c5b5f7040b5e798ce0b7606439196a177cf3a17ee132a1ec5791717ce005d9670919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 41, 4386536428878723129, 10400, 403, 1799582361748, '\x970093000500d398aeba0b590d5844ce0b7606439196a177cf3a17ee132a1ec5791818ce005d9672919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 42, 8633720636432551733, 10458, 404, 1799582361749, '\x970093000500cf3ce01ba425a07839ce0b7606439196a177cf3a17ee132a1ec5791919ce005d9673919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 43, 3997336903151580328, 10516, 406, 1799582361751, '\x970093000500cf77d1232ce8858f35ce0b7606439196a177cf3a17ee132a1ec5791a1ace005d9674919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 44, -2978750287360933347, 10574, 407, 1799582361752, '\x970093000500cf377964bc0fe8f4a8ce0b7606439196a177cf3a17ee132a1ec5791b1bce005d9676919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 45, -492812954832234882, 10632, 408, 1799582361753, '\x970093000500d3d6a95a654f42421dce0b7606439196a177cf3a17ee132a1ec5791c1cce005d9677919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 46, 883140441671738195, 10690, 410, 1799582361755, '\x970093000500d3f9292d3a8683967ece0b7606439196a177cf3a17ee132a1ec5791d1dce005d9678919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 47, -3379785003148455615, 10748, 411, 1799582361756, '\x970093000500cf0c418b8d78a02353ce0b7606439196a177cf3a17ee132a1ec5791e1ece005d967a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 48, -5916918641558467534, 10806, 412, 1799582361757, '\x970093000500d3d11897724e24d141ce0b7606439196a177cf3a17ee132a1ec5791f1fce005d967b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 49, 2580481906222952611, 10864, 413, 1799582361758, '\x970093000500d3ade2e1d83d054c32ce0b7606439196a177cf3a17ee132a1ec5792020ce005d967c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 50, -6102910955618995226, 10922, 415, 1799582361760, '\x970093000500cf23cfb69f29bdf0a3ce0b7606439196a177cf3a17ee132a1ec5792121ce005d967d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 51, -3417072492091918103, 10980, 416, 1799582361761, '\x970093000500d3ab4e1ad20a7d73e6ce0b7606439196a177cf3a17ee132a1ec5792222ce005d967f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 52, 5770757150422785, 11038, 419, 1799582361764, '\x970093000500d3d0941eac411a38e9ce0b7606439196a177cf3a17ee132a1ec5792323ce005d9681919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 53, 5463627083990876035, 11096, 420, 1799582361765, '\x970093000500cf001480791a093701ce0b7606439196a177cf3a17ee132a1ec5792424ce005d9683919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 54, -7471081135299748359, 11154, 422, 1799582361767, '\x970093000500cf4bd2b3e2a67abf83ce0b7606439196a177cf3a17ee132a1ec5792525ce005d9684919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 55, 7165577396993492524, 11212, 423, 1799582361768, '\x970093000500d39851634a7a561df9ce0b7606439196a177cf3a17ee132a1ec5792626ce005d9686919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 56, -1815170193920852565, 11270, 425, 1799582361770, '\x970093000500cf63713ead7e5d862cce0b7606439196a177cf3a17ee132a1ec5792727ce005d9688919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 57, -6348600267419475963, 11328, 427, 1799582361772, '\x970093000500d3e6cf385368787dabce0b7606439196a177cf3a17ee132a1ec5792828ce005d9689919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 58, 4636263367696017589, 11386, 428, 1799582361773, '\x970093000500d3a7e53db16f832005ce0b7606439196a177cf3a17ee132a1ec5792929ce005d968b919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 59, 8227361575484713152, 11444, 429, 1799582361774, '\x970093000500cf405750f80cad68b5ce0b7606439196a177cf3a17ee132a1ec5792a2ace005d968c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 60, 574595794459907949, 11502, 431, 1799582361776, '\x970093000500cf722d75c33176e8c0ce0b7606439196a177cf3a17ee132a1ec5792b2bce005d968d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 61, -4926678810159469060, 11560, 433, 1799582361778, '\x970093000500cf07f95fd4aa37576dce0b7606439196a177cf3a17ee132a1ec5792c2cce005d968f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 62, -181439378699632671, 11618, 435, 1799582361780, '\x970093000500d3bba0ebb98e002dfcce0b7606439196a177cf3a17ee132a1ec5792d2dce005d9691919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 63, 3522572132615852782, 11676, 436, 1799582361781, '\x970093000500d3fd7b65d8ac573fe1ce0b7606439196a177cf3a17ee132a1ec5792e2ece005d9693919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 64, -5561251867629225471, 11734, 438, 1799582361783, '\x970093000500cf30e2b0b0f44212eece0b7606439196a177cf3a17ee132a1ec5792f2fce005d9695919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 65, 1020469484190015637, 11792, 444, 1799582361789, '\x970093000500d3b2d276e4237b7a01ce0b7606439196a177cf3a17ee132a1ec5793030ce005d9699919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 66, 4796330447704135172, 11850, 445, 1799582361790, '\x970093000500cf0e296f96d545a095ce0b7606439196a177cf3a17ee132a1ec5793131ce005d969c919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 67, -8154464389501054401, 11908, 447, 1799582361792, '\x970093000500cf428ffd2150cb9604ce0b7606439196a177cf3a17ee132a1ec5793232ce005d969d919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 68, 3036557247641640881, 11966, 448, 1799582361793, '\x970093000500d38ed585d78a37923fce0b7606439196a177cf3a17ee132a1ec5793333ce005d969f919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 69, 1506089285608707191, 12024, 450, 1799582361795, '\x970093000500cf2a2404ba75d15fb1ce0b7606439196a177cf3a17ee132a1ec5793434ce005d96a1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 70, 7089725413375127931, 12082, 452, 1799582361797, '\x970093000500cf14e6b439c4ba9477ce0b7606439196a177cf3a17ee132a1ec5793535ce005d96a2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 71, -6624206914881918255, 12140, 453, 1799582361798, '\x970093000500cf6263c3b35348b17bce0b7606439196a177cf3a17ee132a1ec5793636ce005d96a4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 72, 6434713070975690331, 12198, 455, 1799582361800, '\x970093000500d3a41216e84fc6ead1ce0b7606439196a177cf3a17ee132a1ec5793737ce005d96a5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 73, 5018141839576632382, 12256, 456, 1799582361801, '\x970093000500cf594cb1720b11a65bce0b7606439196a177cf3a17ee132a1ec5793838ce005d96a7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 74, -6921162421631207438, 12314, 458, 1799582361803, '\x970093000500cf45a4056a747d8c3ece0b7606439196a177cf3a17ee132a1ec5793939ce005d96a8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 75, 7551629334926701285, 12372, 459, 1799582361804, '\x970093000500d39ff3177289e3b7f2ce0b7606439196a177cf3a17ee132a1ec5793a3ace005d96aa919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 76, -2194819010444665862, 12430, 461, 1799582361806, '\x970093000500cf68ccc6deafb9b2e5ce0b7606439196a177cf3a17ee132a1ec5793b3bce005d96ab919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 77, -5178026056758371573, 12488, 462, 1799582361807, '\x970093000500d3e18a6fbd182bdbface0b7606439196a177cf3a17ee132a1ec5793c3cce005d96ad919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 78, 5207784872099286900, 12546, 464, 1799582361809, '\x970093000500d3b823f4bc59335b0bce0b7606439196a177cf3a17ee132a1ec5793d3dce005d96ae919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 79, 8072769189208477709, 12604, 465, 1799582361810, '\x970093000500cf4845c4bfc8218f74ce0b7606439196a177cf3a17ee132a1ec5793e3ece005d96b0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 80, 8768326039587994250, 12662, 466, 1799582361811, '\x970093000500cf70083cce647d500dce0b7606439196a177cf3a17ee132a1ec5793f3fce005d96b1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 81, -5612549020959831817, 12720, 468, 1799582361813, '\x970093000500cf79af5a1390733a8ace0b7606439196a177cf3a17ee132a1ec5794040ce005d96b2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 82, -11621013441795881, 12778, 469, 1799582361814, '\x970093000500d3b21c3866e93908f7ce0b7606439196a177cf3a17ee132a1ec5794141ce005d96b4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 83, -698258950521157644, 12836, 470, 1799582361815, '\x970093000500d3ffd6b6bff5df28d7ce0b7606439196a177cf3a17ee132a1ec5794242ce005d96b5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 84, -6699275274269358320, 12894, 472, 1799582361817, '\x970093000500d3f64f492f1cf307f4ce0b7606439196a177cf3a17ee132a1ec5794343ce005d96b6919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 85, 374635580658148346, 12968, 1475, 1799582362820, '\x970093000500d3a30764a1e09e0710ce0b7606439196a177cf3a17ee132a1ec5794444ce005d9aa1919c01c40d7365636f6e642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 86, 1739305216343465638, 13044, 1478, 1799582362823, '\x970093000500cf0532f9136159e3faced82c2d2d9196a177cf3a17ee132a1ec5794545ce005d9aa5919c01c40d7365636f6e642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 87, 9208142721684095084, 13117, 1480, 1799582362825, '\x970093000500cf182340e10822dea6ce7ae6f2969196a177cf3a17ee132a1ec5794646ce005d9aa6919c01c40b7365636f6e642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 88, -7987659023639885611, 13179, 1482, 1799582362827, '\x970093000500cf7fc9e504bf14406cceb5dfbada9196a177cf3a17ee132a1ec5794747ce005d9aa8919602c40b7365636f6e642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 89, 8946005832576477808, 13310, 1483, 1799582362828, '\x970093000500d3912622703d0048d5ce5e81eacb9196a177cf3a17ee132a1ec5794848ce005d9aaa91950b9195c40d7365636f6e642f636f6c6f75720000c405677265656ec0929c01c40c7365636f6e642f656d707479c4000000c2c200c2c2c2009c01c40c7365636f6e642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 90, -6293147926881091083, 13392, 1485, 1799582362830, '\x970093000500cf7c2698e8214b2a70ce5a5d7cc69196a177cf3a17ee132a1ec5794949ce005d9aab919c01c40f7365636f6e642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 91, 5174032624041346498, 13442, 1487, 1799582362832, '\x970093000500d3a8aa3f4d934441f5ce82616b0d9196a177cf3a17ee132a1ec5794a4ace005d9aae91940ec0cd138ec00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 92, -2543281581838469128, 13600, 1490, 1799582362835, '\x970093000500cf47cddb42244445c2ce82616b0d9196a177cf3a17ee132a1ec5794b4bce005d9ab0919c01c41c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e383333393533342c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 93, 4581553798936053395, 13878, 1492, 1799582362837, '\x970093000500d3dcb472e04eb977f8ce355e447a9196a177cf3a17ee132a1ec5794c4cce005d9ab291950b9195c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f303030303030303030303030303032390400cf0ce8442fbfc35bc1c0919c01c42c71756f726174652f6c6f636b732f7365636f6e642532306c6f636b2f30303030303030303030303030303239c4677b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e383333393533342c227065726d697473223a312c2276616c7565223a226148523063446f764c334e6c593239755a446f344d444177227dcf0ce8442fbfc35bc100c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 94, -5406378715104482295, 14040, 1494, 1799582362839, '\x970093000500cf3f94f2e7f0ecc693ce6a86a3839196a177cf3a17ee132a1ec5794d4dce005d9ab5919c01c42171756f726174652f6c6f636b732f7365636f6e6425323073656d6170686f72652fc4437b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e3833383732342c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 95, 6845365386270989035, 14215, 1496, 1799582362841, '\x970093000500d3b4f8af33ecf6ec09ce1a2e145e9196a177cf3a17ee132a1ec5794e4ece005d9ab7919c01c42571756f726174652f6c6f636b732f7365636f6e642532307368617265642532306c6f636b2fc44c7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e3834303931322c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 96, 4648245840022221994, 14405, 1499, 1799582362844, '\x970093000500cf5eff9f8cee6fdaebce9c7ba8dc9196a177cf3a17ee132a1ec5794f4fce005d9ab991950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4117b226e616d65223a227365636f6e64227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 97, -102575390006712576, 14615, 1502, 1799582362847, '\x970093000500cf4081e2f6cb3634aace47b58c849196a177cf3a17ee132a1ec5795050ce005d9abc91950b90919c01c42571756f726174652f7374617475732f7365636f6e642532306f7574626f782f6f7574626f78c4657b2274797065223a226f7574626f78222c226e616d65223a227365636f6e64206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a312c2274696d65223a313739393538323336322e3834353231367d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 98, -1841497438217966848, 14839, 1505, 1799582362850, '\x970093000500d3fe939439ebf3e700ce1a6ede409196a177cf3a17ee132a1ec5795151ce005d9abf91950b90919c01c42971756f726174652f7374617475732f7365636f6e6425323064617461626173652f696e2d646f756274c46f7b2274797065223a22696e2d646f756274222c226e616d65223a227365636f6e64206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d2c2274696d65223a313739393538323336322e383438333532347d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 99, -2337796020261056235, 14983, 1514, 1799582362859, '\x970093000500d3e671afd62c39eb00ce9facd8999196a177cf2c8e54f20da708860101ce005d9ac89291049c01c44471756f726174652f6a6f62732f7365636f6e642532306a6f622f776f726b6572732f306337383830663962396234356166612f356530643032623131353933313838652fc40e22636c69656e743a32353637382200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 166, 2613382123406364600, 25755, 1832, 1799582363177, '\x970093000500d3f541553b58f3e172cee90265c39196a177cf3a17ee132a1ec579cc83cc83ce005d9c07919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 100, 8186412139594143990, 16390, 1519, 1799582362864, '\x970093000500d3df8e7ae7df049115cea4ea72b19196a177cf2c8e54f20da708860303ce005d9acd91950b9495c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661020000c095c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020000c095c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661020000c095c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020000c0949c01c43371756f726174652f6a6f62732f7365636f6e642532306a6f622f76657273696f6e732f30633738383066396239623435616661c501307b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c4d47b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e3836333036312c2273747265616b5f7374617274223a313739393538323336322e3836333036317d0000c2c200c2c2c2009c01c43671756f726174652f6a6f62732f7365636f6e642532307368617264732f76657273696f6e732f30633738383066396239623435616661c4f67b2270726f6772616d223a2230633738383066396239623435616661222c22686f6d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c49f7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 101, -911727190733403746, 16557, 1523, 1799582362868, '\x970093000500cf719bfa77ad7458f6ce0e162d2f9196a177cf2c8e54f20da708860404ce005d9ad1919c01c41e71756f726174652f6c6f636b732f7365636f6e642532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e383637343336362c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 102, -7953468683768146105, 16890, 1527, 1799582362872, '\x970093000500d3f358e4f35845499ece15db0a1e9196a177cf2c8e54f20da708860505ce005d9ad591950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020031c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4ba7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736322c2261646d6974746564223a3930383236393831393236303937387d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 103, 8775130469787857050, 17267, 1568, 1799582362913, '\x970093000500d3919f9a5f13ce5747ce9d9b79c19196a177cf2c8e54f20da708860606ce005d9afe929c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e393131383030392c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2235653064303262313135393331383865227d7d00cd2710c2c300c2c2c2009c01c42d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e393131393035352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2235653064303262313135393331383865227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 104, 8333072853761490686, 18020, 1572, 1799582362917, '\x970093000500cf79c786ab6d69709acec9ef8e289196a177cf2c8e54f20da708860808ce005d9b0292950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4fb7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736322c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303938307d2c2261646d6974746564223a3930383236393831393236303937387d0000c2c200c2c2c20090cf0ce8442fbfc35bb5950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020033c0919c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c4fb7b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736322c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303938317d2c2261646d6974746564223a3930383236393831393236303937387d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 105, 4042401362307554647, 18372, 1575, 1799582362920, '\x970093000500cf73a5059c27e77efece80e392289196a177cf2c8e54f20da708860a0ace005d9b0691950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f303030303030303030303030303033340400cf0ce8442fbfc35bc7c0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246302f30303030303030303030303030303334c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e393131383030392c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2235653064303262313135393331383865222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bc700c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 106, -5064730929574341398, 18724, 1577, 1799582362922, '\x970093000500cf38197e9f17e59d57cebb20ae939196a177cf2c8e54f20da708860b0ace005d9b0791950b9195c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f303030303030303030303030303033350400cf0ce8442fbfc35bc8c0919c01c43d71756f726174652f6c6f636b732f7365636f6e642532307368617264732532467368617264732d32253246312f30303030303030303030303030303335c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e393131393035352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2235653064303262313135393331383865222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bc800c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 107, -8016518219336216775, 19456, 1578, 1799582362923, '\x970093000500d3b9b6760dbbc994eace656bf42f9196a177cf2c8e54f20da708860c0cce005d9b0991950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020036c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f30c501127b226964223a227365636f6e64207368617264732f7368617264732d322f302f323032372d30312d31305431313a35393a32322e3931385a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32322e3931383539345a222c2273746172746564223a22323032372d30312d31305431313a35393a32322e3931383539345a222c22656e646564223a22323032372d30312d31305431313a35393a32322e3931393535315a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501087b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736322c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303938307d2c2261646d6974746564223a3930383236393831393236303937387d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 108, -876301004560803289, 19907, 1633, 1799582362978, '\x970093000500d390bf9b2721048f39ce30a3b3809196a177cf3a17ee132a1ec5795252ce005d9b3f91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465020031c0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501357b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e3836333036312c2273747265616b5f7374617274223a313739393538323336322e3836333036312c2272756e73223a5b7b227363686564756c6564223a313739393538323336322e302c2274726967676572223a226d616e75616c2d6139613863663665227d5d2c226c6173745f74726967676572223a226d616e75616c2d6139613863663665227d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 109, 5274596220257802074, 20061, 1636, 1799582362981, '\x970093000500d3f3d6c0e112d5da27ce531578e59196a177cf2c8e54f20da708860d0dce005d9b42919c01c41b71756f726174652f6c6f636b732f7365636f6e642532306a6f622fc4437b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336322e3938303136322c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 110, 5411229868415806700, 20685, 1641, 1799582362986, '\x970093000500cf49332150fa15975aceefe3cd5d9196a177cf2c8e54f20da708860e0ece005d9b4791950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003ac0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501e27b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e3836333036312c2273747265616b5f7374617274223a313739393538323336322e3836333036312c2272756e73223a5b7b227363686564756c6564223a313739393538323336322e302c2274726967676572223a226d616e75616c2d6139613863663665222c2273746172746564223a313739393538323336322e393835323037362c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383236393831393236303938372c22776f726b6572223a22636c69656e743a3235363738222c2273746172746564223a313739393538323336322e393835323037367d7d5d2c226c6173745f74726967676572223a226d616e75616c2d6139613863663665222c226f776e6572223a2235653064303262313135393331383865222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 111, -4667528237049561748, 21454, 1646, 1799582362991, '\x970093000500cf4b188ce538e86cecce3840a8239196a177cf2c8e54f20da708860f0fce005d9b4c91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003cc0929c01c41b71756f726174652f72756e732f7365636f6e642532306a6f622f30c4f07b226964223a227365636f6e64206a6f622f323032372d30312d31305431313a35393a32325a2f6d616e75616c2d6139613863663665222c227363686564756c6564223a22323032372d30312d31305431313a35393a32325a222c2273746172746564223a22323032372d30312d31305431313a35393a32322e3938353230385a222c22656e646564223a22323032372d30312d31305431313a35393a32322e3938393435335a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c501597b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e3836333036312c2273747265616b5f7374617274223a313739393538323336322e3836333036312c226c6173745f74726967676572223a226d616e75616c2d6139613863663665222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336322e302c226f776e6572223a2235653064303262313135393331383865222c226c6173745f656e646564223a313739393538323336322e393839343532367d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 112, 5961165063331278507, 21509, 1648, 1799582362993, '\x970093000500d3bf399bcc4b8e3d6ccef884743b9196a177cf2c8e54f20da708861010ce005d9b4e919327cf0ce8442fbfc35bc9c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 113, 7864500625829256189, 21564, 1747, 1799582363092, '\x970093000500cf52ba500a9f546eabce0e2ff0019196a177cf2c8e54f20da708861111ce005d9bb2919327cf0ce8442fbfc35bc5c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 114, 2038191228664912274, 21631, 1748, 1799582363093, '\x970093000500cf52ba500a9f546eabce0e2ff0019196a177cf2c8e54f20da708861211ce005d9bb2929327cf0ce8442fbfc35bc7c29327cf0ce8442fbfc35bc8c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 115, -2940737068527850064, 21686, 1750, 1799582363095, '\x970093000500cf1c491c1fa8e39992cec459a8a29196a177cf2c8e54f20da708861414ce005d9bb5919327cf0ce8442fbfc35bc6c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 116, -6144438662025190352, 22418, 1752, 1799582363097, '\x970093000500d3d73067378492edb0ce6d08e1fe9196a177cf2c8e54f20da708861515ce005d9bb791950b9195c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465020039c0929c01c41e71756f726174652f72756e732f7365636f6e642532307368617264732f31c501127b226964223a227365636f6e64207368617264732f7368617264732d322f312f323032372d30312d31305431313a35393a32322e3931395a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32322e3931393435345a222c2273746172746564223a22323032372d30312d31305431313a35393a32322e3931393435345a222c22656e646564223a22323032372d30312d31305431313a35393a32322e3932303731335a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42271756f726174652f6a6f62732f7365636f6e642532307368617264732f7374617465c501087b226e616d65223a227365636f6e6420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e383633303736322c2273747265616b5f7374617274223a313739393538323336322e383633303736322c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236303938307d2c2261646d6974746564223a3930383236393831393236303937387d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 117, -857958326146667045, 22459, 1754, 1799582363099, '\x970093000500d3aaba91976dcfe430ce5364a4b89196a177cf2c8e54f20da708861616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 118, -5338240298385249477, 22963, 1758, 1799582363103, '\x970093000500d3f417eb72b1f06ddbce5364a4b89196a177cf3a17ee132a1ec5795353ce005d9bbc91950b9195c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f737461746502003dc0919c01c41f71756f726174652f6a6f62732f7365636f6e642532306a6f622f7374617465c5016a7b226e616d65223a227365636f6e64206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336322e3836333036312c2273747265616b5f7374617274223a313739393538323336322e3836333036312c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d6139613863663665222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336322e302c226f776e6572223a2235653064303262313135393331383865222c226c6173745f656e646564223a313739393538323336322e393839343532367d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 119, 6491262703675078097, 23021, 1760, 1799582363105, '\x970093000500d3b5eac2bb59126b3bcee90265c39196a177cf3a17ee132a1ec5795454ce005d9bbe919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 120, -1608113919101600844, 23079, 1761, 1799582363106, '\x970093000500cf5a1599096c4b75d1cee90265c39196a177cf3a17ee132a1ec5795555ce005d9bc0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 121, 2118452240939065149, 23137, 1764, 1799582363109, '\x970093000500d3e9aed4e925967bb4cee90265c39196a177cf3a17ee132a1ec5795656ce005d9bc2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 122, -1853544682325416663, 23195, 1766, 1799582363111, '\x970093000500cf1d664116cecd9f3dcee90265c39196a177cf3a17ee132a1ec5795757ce005d9bc5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 123, -5744662424551199459, 23253, 1769, 1799582363114, '\x970093000500d3e646e2ee92ade529cee90265c39196a177cf3a17ee132a1ec5795858ce005d9bc7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 124, -8333544083038572622, 23311, 1773, 1799582363118, '\x970093000500d3b046dbf61e176d1dcee90265c39196a177cf3a17ee132a1ec5795959ce005d9bcb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 125, -3984102133832409195, 23369, 1774, 1799582363119, '\x970093000500d38c594dcf3a6d6fb2cee90265c39196a177cf3a17ee132a1ec5795a5ace005d9bcd919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 126, 2342393224076990850, 23427, 1776, 1799582363121, '\x970093000500d3c8b5a037cc0b1f95cee90265c39196a177cf3a17ee132a1ec5795b5bce005d9bce919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 127, -5291275261997447404, 23485, 1777, 1799582363122, '\x970093000500cf2081da3a0d641982cee90265c39196a177cf3a17ee132a1ec5795c5cce005d9bd0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 128, 6326674213891066162, 23543, 1778, 1799582363123, '\x970093000500d3b6919d2effd48714cee90265c39196a177cf3a17ee132a1ec5795d5dce005d9bd1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 129, 6372544363320329627, 23601, 1780, 1799582363125, '\x970093000500cf57ccdcad6899c932cee90265c39196a177cf3a17ee132a1ec5795e5ece005d9bd2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 130, -1916310063919469518, 23659, 1781, 1799582363126, '\x970093000500cf586fd355d320459bcee90265c39196a177cf3a17ee132a1ec5795f5fce005d9bd4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 131, 1613767812272820759, 23717, 1782, 1799582363127, '\x970093000500d3e567e6266092ec32cee90265c39196a177cf3a17ee132a1ec5796060ce005d9bd5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 132, -6709910817533432429, 23775, 1784, 1799582363129, '\x970093000500cf16654146707b1217cee90265c39196a177cf3a17ee132a1ec5796161ce005d9bd6919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 133, 4696340998797581015, 23833, 1785, 1799582363130, '\x970093000500d3a2e19ba97e5e6d93cee90265c39196a177cf3a17ee132a1ec5796262ce005d9bd8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 134, -972038598450616717, 23891, 1787, 1799582363132, '\x970093000500cf412cc141916edad7cee90265c39196a177cf3a17ee132a1ec5796363ce005d9bd9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 135, -3589862835456094017, 23949, 1788, 1799582363133, '\x970093000500d3f282a00b7761e673cee90265c39196a177cf3a17ee132a1ec5796464ce005d9bdb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 136, -8042650592785018724, 24007, 1790, 1799582363135, '\x970093000500d3ce2e3ec5644350bfcee90265c39196a177cf3a17ee132a1ec5796565ce005d9bdc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 137, -601307018614034785, 24065, 1791, 1799582363136, '\x970093000500d39062c3e5cc76d09ccee90265c39196a177cf3a17ee132a1ec5796666ce005d9bde919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 138, 8207703317114801911, 24123, 1792, 1799582363137, '\x970093000500d3f7a7ba73d28fae9fcee90265c39196a177cf3a17ee132a1ec5796767ce005d9bdf919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 139, -6999626799277073528, 24181, 1794, 1799582363139, '\x970093000500cf71e79eae3e6c4ef7cee90265c39196a177cf3a17ee132a1ec5796868ce005d9be0919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 140, -792385667659825313, 24239, 1795, 1799582363140, '\x970093000500d39edc5482fcc91b88cee90265c39196a177cf3a17ee132a1ec5796969ce005d9be2919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 141, 2511888780658360142, 24297, 1797, 1799582363142, '\x970093000500d3f500e16efa067f5fcee90265c39196a177cf3a17ee132a1ec5796a6ace005d9be3919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 142, 1024769119356347322, 24355, 1798, 1799582363143, '\x970093000500cf22dc0589966e3f4ecee90265c39196a177cf3a17ee132a1ec5796b6bce005d9be4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 143, 5400345840746952928, 24413, 1799, 1799582363144, '\x970093000500cf0e38b615a80663bacee90265c39196a177cf3a17ee132a1ec5796c6cce005d9be6919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 144, 478768157551725685, 24471, 1800, 1799582363145, '\x970093000500cf4af1e1ee0dfaf8e0cee90265c39196a177cf3a17ee132a1ec5796d6dce005d9be7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 145, 7820210412472899945, 24529, 1802, 1799582363147, '\x970093000500cf06a4ed1a48a38c75cee90265c39196a177cf3a17ee132a1ec5796e6ece005d9be8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 146, 7677574747616918715, 24587, 1803, 1799582363148, '\x970093000500cf6c86f7efd8421969cee90265c39196a177cf3a17ee132a1ec5796f6fce005d9bea919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 147, -943665211096350764, 24645, 1805, 1799582363150, '\x970093000500cf6a8c398e30373cbbcee90265c39196a177cf3a17ee132a1ec5797070ce005d9beb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 148, 428924518126226789, 24703, 1806, 1799582363151, '\x970093000500d3f2e76d7d81b53fd4cee90265c39196a177cf3a17ee132a1ec5797171ce005d9bed919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 149, -2363999358843495080, 24761, 1808, 1799582363153, '\x970093000500cf05f3d893a25e8d65cee90265c39196a177cf3a17ee132a1ec5797272ce005d9bee919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 150, -9193415249591029543, 24819, 1809, 1799582363154, '\x970093000500d3df31631baee1dd58cee90265c39196a177cf3a17ee132a1ec5797373ce005d9bef919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 151, -5012373118210969560, 24877, 1810, 1799582363155, '\x970093000500d3806a6d8a0f77b0d9cee90265c39196a177cf3a17ee132a1ec5797474ce005d9bf1919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 152, 3477222209853701215, 24935, 1813, 1799582363158, '\x970093000500d3ba707934a7517028cee90265c39196a177cf3a17ee132a1ec5797575ce005d9bf4919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 153, 1546732592774438721, 24993, 1815, 1799582363160, '\x970093000500cf3041932d3f6dbc5fcee90265c39196a177cf3a17ee132a1ec5797676ce005d9bf5919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 154, 5500472089338772047, 25051, 1816, 1799582363161, '\x970093000500cf1577191922d6df41cee90265c39196a177cf3a17ee132a1ec5797777ce005d9bf7919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 155, -8885964173683695841, 25109, 1818, 1799582363163, '\x970093000500cf4c559a38f5fcfa4fcee90265c39196a177cf3a17ee132a1ec5797878ce005d9bf8919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 156, 1292035699726685046, 25167, 1819, 1799582363164, '\x970093000500d384aeb6a9f4bc5f1fcee90265c39196a177cf3a17ee132a1ec5797979ce005d9bf9919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 157, -65405412562274166, 25225, 1820, 1799582363165, '\x970093000500cf11ee3b9f97551376cee90265c39196a177cf3a17ee132a1ec5797a7ace005d9bfb919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 158, 4705864251824035347, 25283, 1822, 1799582363167, '\x970093000500d3ff17a21fb1d6788acee90265c39196a177cf3a17ee132a1ec5797b7bce005d9bfc919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 159, -4963819364820425582, 25341, 1823, 1799582363168, '\x970093000500cf414e969ab32e5613cee90265c39196a177cf3a17ee132a1ec5797c7cce005d9bfd919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 160, -2923772011107543728, 25399, 1824, 1799582363169, '\x970093000500d3bb1cf8964eac6492cee90265c39196a177cf3a17ee132a1ec5797d7dce005d9bff919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 161, 6787090182567677028, 25457, 1826, 1799582363171, '\x970093000500d3d76cacd8c1b49550cee90265c39196a177cf3a17ee132a1ec5797e7ece005d9c00919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 162, -5411698547303325171, 25515, 1827, 1799582363172, '\x970093000500cf5e30968fbe7ccc64cee90265c39196a177cf3a17ee132a1ec5797f7fce005d9c01919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 163, -8975578256749237954, 25575, 1828, 1799582363173, '\x970093000500d3b4e5c8d7f87ce20dcee90265c39196a177cf3a17ee132a1ec579cc80cc80ce005d9c03919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 164, -5090234225516672018, 25635, 1830, 1799582363175, '\x970093000500d38370572150bde93ecee90265c39196a177cf3a17ee132a1ec579cc81cc81ce005d9c04919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 165, -774243947547205262, 25695, 1831, 1799582363176, '\x970093000500d3b95bdaf0ec8b0beecee90265c39196a177cf3a17ee132a1ec579cc82cc82ce005d9c06919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 167, -2703542990182368868, 25815, 1834, 1799582363179, '\x970093000500cf24449931e7fe0fb8cee90265c39196a177cf3a17ee132a1ec579cc84cc84ce005d9c08919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 168, -3763616402822735421, 25875, 1835, 1799582363180, '\x970093000500d3da7b15f9732eb99ccee90265c39196a177cf3a17ee132a1ec579cc85cc85ce005d9c0a919602c4076e6f7468696e67c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 169, -6254959774061402740, 25950, 2839, 1799582364184, '\x970093000500d3cbc4f2d276ead9c3cee90265c39196a177cf3a17ee132a1ec579cc86cc86ce005d9ff4919c01c40c74686972642f636f6c6f7572c4037265640000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 170, -8179037146534278970, 26027, 2841, 1799582364186, '\x970093000500d3a931eb39c6b6658ccef74955ca9196a177cf3a17ee132a1ec579cc87cc87ce005d9ff7919c01c40c74686972642f636f6c6f7572c405677265656e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 171, 8639850895321766922, 26101, 2843, 1799582364188, '\x970093000500d38e7e390cb41988c6ce1b8931a69196a177cf3a17ee132a1ec579cc88cc88ce005d9ff9919c01c40a74686972642f676f6e65c404736f6f6e0000c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 172, -959208320308513451, 26164, 2845, 1799582364190, '\x970093000500cf77e6ea9d07fe9c0ace9d69da419196a177cf3a17ee132a1ec579cc89cc89ce005d9ffb919602c40a74686972642f676f6e65c0c200000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 173, 8837339492972712305, 26294, 2847, 1799582364192, '\x970093000500d3f2b0351d62697555ce0d027a259196a177cf3a17ee132a1ec579cc8acc8ace005d9ffd91950b9195c40c74686972642f636f6c6f75720000c405677265656ec0929c01c40b74686972642f656d707479c4000000c2c200c2c2c2009c01c40b74686972642f6279746573c40200ff0000c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 174, 5541444025550662897, 26377, 2849, 1799582364194, '\x970093000500cf7aa48972562b5171cecce3b6079196a177cf3a17ee132a1ec579cc8bcc8bce005d9fff919c01c40e74686972642f6578706972696e67c4056c6174657200ce05265c00c2c200c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 175, 4563388308306763396, 26429, 2851, 1799582364196, '\x970093000500cf4ce729fb3da86cf1ce243cf19b9196a177cf3a17ee132a1ec579cc8ccc8cce005da00191940ec0cd138dc00001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 176, -8068156373506620484, 26588, 2853, 1799582364198, '\x970093000500cf3f54697d10cb9e84ce243cf19b9196a177cf3a17ee132a1ec579cc8dcc8dce005da003919c01c41b71756f726174652f6c6f636b732f74686972642532306c6f636b2fc4447b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e313937313733382c227065726d697473223a317d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 177, 3738591404371906383, 26866, 2858, 1799582364203, '\x970093000500d39008268674d583bcce209c0e9b9196a177cf3a17ee132a1ec579cc8ecc8ece005da00891950b9195c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f303030303030303030303030303034620400cf0ce8442fbfc35bcbc0919c01c42b71756f726174652f6c6f636b732f74686972642532306c6f636b2f30303030303030303030303030303462c4677b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e313937313733382c227065726d697473223a312c2276616c7565223a226148523063446f764c33526f61584a6b4f6a67774d44413d227dcf0ce8442fbfc35bcb00c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 178, -3798302009546382518, 27030, 2862, 1799582364207, '\x970093000500cf33e2251309ea8f4fce4a8331959196a177cf3a17ee132a1ec579cc8fcc8fce005da00c919c01c42071756f726174652f6c6f636b732f746869726425323073656d6170686f72652fc4447b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323036343233382c227065726d697473223a327d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 179, -2891448489352253800, 27206, 2865, 1799582364210, '\x970093000500d3cb49b8725355e34ace6d4e4c249196a177cf3a17ee132a1ec579cc90cc90ce005da00f919c01c42471756f726174652f6c6f636b732f74686972642532307368617265642532306c6f636b2fc44c7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e3230393838392c227065726d697473223a323134373438333634377d00ce05265c00c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 180, 7394558660326092186, 27397, 2869, 1799582364214, '\x970093000500d3d7df82eb21d1ae98ce5b91c9809196a177cf3a17ee132a1ec579cc91cc91ce005da01391950b90929c01c41771756f726174652f67726f7570732f776f726b6572732fc4107b226e616d65223a227468697264227d00ce05265c00c2c300c2c2c200950b9195c41b71756f726174652f67726f7570732f776f726b6572732f76696577030300c0919c01c41b71756f726174652f67726f7570732f776f726b6572732f76696577c4000000c2c200c2c3c200900090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 181, -7482339904413792418, 27607, 2873, 1799582364218, '\x970093000500cf669ebfec6b866d9aceb318c5189196a177cf3a17ee132a1ec579cc92cc92ce005da01791950b90919c01c42471756f726174652f7374617475732f74686972642532306f7574626f782f6f7574626f78c4647b2274797065223a226f7574626f78222c226e616d65223a227468697264206f7574626f78222c226261636b6c6f67223a322c226f6c64657374223a3130302e352c2264656164223a312c2274696d65223a313739393538323336342e3231363838387d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 182, -4981866889023772581, 27831, 2879, 1799582364224, '\x970093000500d39829638004af875ece8b65a1ad9196a177cf3a17ee132a1ec579cc93cc93ce005da01b91950b90919c01c42871756f726174652f7374617475732f746869726425323064617461626173652f696e2d646f756274c46e7b2274797065223a22696e2d646f756274222c226e616d65223a227468697264206461746162617365222c22636f756e74223a312c226f6c64657374223a3230302e352c22696473223a5b22616e206964225d2c2274696d65223a313739393538323336342e323230303538327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 183, -7612768157056525287, 27974, 2888, 1799582364233, '\x970093000500d3badcda75a175285bced639c2cf9196a177cf27e4ff0328322a800101ce005da0259291049c01c44371756f726174652f6a6f62732f74686972642532306a6f622f776f726b6572732f376266373539373834326264653239352f343434343261336135306365343961652fc40e22636c69656e743a32353637382200cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 184, -6284080302660713709, 29371, 2892, 1799582364237, '\x970093000500d3965a03b2013d9c19cea5c5869f9196a177cf27e4ff0328322a800303ce005da02a91950b9495c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935020000c095c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020000c095c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935020000c095c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020000c0949c01c43271756f726174652f6a6f62732f74686972642532306a6f622f76657273696f6e732f37626637353937383432626465323935c5012f7b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c4d57b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363534352c2273747265616b5f7374617274223a313739393538323336342e323336363534357d0000c2c200c2c2c2009c01c43571756f726174652f6a6f62732f74686972642532307368617264732f76657273696f6e732f37626637353937383432626465323935c4f57b2270726f6772616d223a2237626637353937383432626465323935222c22686f6d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c226d6f64756c65223a22737570706f72742e636f6d7061746962696c6974792e7265636f7264222c22736f757263655f636865636b73756d223a3132393935353236302c2269735f77616974696e67223a66616c73652c22666f726d65725f67656e65726174696f6e223a302c2266616c6c6261636b73223a307d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c49e7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639337d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 185, 4934946050483125199, 29537, 2898, 1799582364243, '\x970093000500d3a8ca76425be10313ceac24584e9196a177cf27e4ff0328322a800404ce005da02f919c01c41d71756f726174652f6c6f636b732f74686972642532307368617264732fc44d7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323432313730362c227065726d697473223a323134373438333634377d00cd4e20c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 186, 8554186907798673312, 29867, 2903, 1799582364248, '\x970093000500cf447c734954c37bcfce13e06a869196a177cf27e4ff0328322a800505ce005da03391950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020053c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4b97b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639332c2261646d6974746564223a3930383236393831393236313031327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 187, -1460749091536638505, 30242, 2940, 1799582364285, '\x970093000500cf76b693abada317a0cee300a24e9196a177cf27e4ff0328322a800606ce005da05a929c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323834343530352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2234343434326133613530636534396165227d7d00cd2710c2c300c2c2c2009c01c42c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312fc4697b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323834353239322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2234343434326133613530636534396165227d7d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 188, -1316411064564978783, 30989, 2944, 1799582364289, '\x970093000500d3ebba6070ccfbedd7ce5e049d1e9196a177cf27e4ff0328322a800808ce005da05e92950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639332c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236313031347d2c2261646d6974746564223a3930383236393831393236313031327d0000c2c200c2c2c20090cf0ce8442fbfc35bb5950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020055c0919c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c4fa7b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639332c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236313031357d2c2261646d6974746564223a3930383236393831393236313031327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 189, -1300518242524578604, 31339, 2947, 1799582364292, '\x970093000500d3edbb2b1c8635eba1ceecf3f7ab9196a177cf27e4ff0328322a800a0ace005da06191950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f303030303030303030303030303035360400cf0ce8442fbfc35bd1c0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246302f30303030303030303030303030303536c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323834343530352c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2234343434326133613530636534396165222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bd100c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 190, -3107022943602197972, 31689, 2949, 1799582364294, '\x970093000500d3edf3a18c82683cd4ceb4decaa09196a177cf27e4ff0328322a800b0ace005da06291950b9195c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f303030303030303030303030303035370400cf0ce8442fbfc35bd2c0919c01c43c71756f726174652f6c6f636b732f74686972642532307368617264732532467368617264732d32253246312f30303030303030303030303030303537c48f7b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e323834353239322c227065726d697473223a312c226e6f7465223a7b22776f726b6572223a2234343434326133613530636534396165222c226861735f72657475726e6564223a747275652c2270726f626174696f6e5f73223a302e307d7dcf0ce8442fbfc35bd200c2c200c2c2c20090000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 191, -8269352462554749599, 32416, 2951, 1799582364296, '\x970093000500d3d4e1a318319a3a2cce4fdb080c9196a177cf27e4ff0328322a800c0cce005da06591950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465020058c0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f30c501117b226964223a227468697264207368617264732f7368617264732d322f302f323032372d30312d31305431313a35393a32342e3239305a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32342e3239303338305a222c2273746172746564223a22323032372d30312d31305431313a35393a32342e3239303338305a222c22656e646564223a22323032372d30312d31305431313a35393a32342e3239313335315a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420303a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639332c227265636f72646564223a312c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236313031347d2c2261646d6974746564223a3930383236393831393236313031327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 192, 3945845177669610573, 32868, 3002, 1799582364347, '\x970093000500d38d3d5bbf8aec2561ce96205aac9196a177cf3a17ee132a1ec579cc94cc94ce005da09891950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465020053c0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501367b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363534352c2273747265616b5f7374617274223a313739393538323336342e323336363534352c2272756e73223a5b7b227363686564756c6564223a313739393538323336342e302c2274726967676572223a226d616e75616c2d3231356139633966227d5d2c226c6173745f74726967676572223a226d616e75616c2d3231356139633966227d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 193, -2516728146825161424, 33022, 3005, 1799582364350, '\x970093000500cf36c2754879af6c4dce25d408e79196a177cf27e4ff0328322a800d0dce005da09b919c01c41a71756f726174652f6c6f636b732f74686972642532306a6f622fc4447b22686f7374223a22636c69656e74222c22706964223a32353637382c2273696e6365223a313739393538323336342e333439323038342c227065726d697473223a317d00cd2710c2c300c2c2c2000001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 194, 6007424083307347843, 33645, 3009, 1799582364354, '\x970093000500d3dd12c915ac425530ce4a8adb0f9196a177cf27e4ff0328322a800e0ece005da09f91950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005cc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501e37b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363534352c2273747265616b5f7374617274223a313739393538323336342e323336363534352c2272756e73223a5b7b227363686564756c6564223a313739393538323336342e302c2274726967676572223a226d616e75616c2d3231356139633966222c2273746172746564223a313739393538323336342e333533313831342c22617474656d707473223a312c22617474656d7074223a7b22746f6b656e223a3930383236393831393236313032312c22776f726b6572223a22636c69656e743a3235363738222c2273746172746564223a313739393538323336342e333533313831347d7d5d2c226c6173745f74726967676572223a226d616e75616c2d3231356139633966222c226f776e6572223a2234343434326133613530636534396165222c2269735f68656c64223a747275657d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 195, 6634314445515127631, 34410, 3013, 1799582364358, '\x970093000500cf535ea86004a93f83ce3223c4db9196a177cf27e4ff0328322a800f0fce005da0a391950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005ec0929c01c41a71756f726174652f72756e732f74686972642532306a6f622f30c4ef7b226964223a227468697264206a6f622f323032372d30312d31305431313a35393a32345a2f6d616e75616c2d3231356139633966222c227363686564756c6564223a22323032372d30312d31305431313a35393a32345a222c2273746172746564223a22323032372d30312d31305431313a35393a32342e3335333138315a222c22656e646564223a22323032372d30312d31305431313a35393a32342e3335363139325a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22747269676765726564223a747275657d0000c2c200c2c2c2009c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c501597b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363534352c2273747265616b5f7374617274223a313739393538323336342e323336363534352c226c6173745f74726967676572223a226d616e75616c2d3231356139633966222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336342e302c226f776e6572223a2234343434326133613530636534396165222c226c6173745f656e646564223a313739393538323336342e3335363139327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 196, 2792711350145844820, 34465, 3015, 1799582364360, '\x970093000500cf5c11d1d68d2bfb4fce0cb7fce99196a177cf27e4ff0328322a801010ce005da0a5919327cf0ce8442fbfc35bd3c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 197, 9171378306654059139, 34564, 3120, 1799582364465, '\x970093000500cf26c1b42d31a50654ce1c7772e89296a177cf27e4ff0328322a801111ce005da10e919327cf0ce8442fbfc35bcfc296a177cf27e4ff0328322a801211ce005da10e929327cf0ce8442fbfc35bd1c29327cf0ce8442fbfc35bd2c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 198, 3106487937172562266, 34619, 3123, 1799582364468, '\x970093000500cf7f4747fa54d6ba83ce142453e89196a177cf27e4ff0328322a801411ce005da110919327cf0ce8442fbfc35bd0c20001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 199, 2304164841620036079, 35346, 3127, 1799582364472, '\x970093000500cf2b1c7651ea34e15ace198a3e659196a177cf27e4ff0328322a801515ce005da11591950b9195c42171756f726174652f6a6f62732f74686972642532307368617264732f737461746502005bc0929c01c41d71756f726174652f72756e732f74686972642532307368617264732f31c501117b226964223a227468697264207368617264732f7368617264732d322f312f323032372d30312d31305431313a35393a32342e3239315a222c227363686564756c6564223a22323032372d30312d31305431313a35393a32342e3239313234345a222c2273746172746564223a22323032372d30312d31305431313a35393a32342e3239313234345a222c22656e646564223a22323032372d30312d31305431313a35393a32342e3239323439365a222c22617474656d707473223a312c22776f726b6572223a22636c69656e743a3235363738222c226f7574636f6d65223a22646f6e65222c22726561736f6e223a22736861726420313a207468652066756e6374696f6e2072657475726e6564227d0000c2c200c2c2c2009c01c42171756f726174652f6a6f62732f74686972642532307368617264732f7374617465c501077b226e616d65223a22746869726420736861726473222c22646566696e6974696f6e223a7b226b696e64223a2273696e676c65746f6e222c2263617463685f7570223a302c22736861726473223a327d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363639332c2273747265616b5f7374617274223a313739393538323336342e323336363639332c227265636f72646564223a322c226c61796f7574223a7b2273746f72655f6964223a3933303036383239343932333431303335372c22746f6b656e223a3930383236393831393236313031347d2c2261646d6974746564223a3930383236393831393236313031327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 200, -6418042541371815973, 35387, 3130, 1799582364475, '\x970093000500cf1ffa09b728b4d9efce05e1d7329196a177cf27e4ff0328322a801616009191050001', false);
+INSERT INTO quorate.quorate_log VALUES ('default', 201, 1885572687311070217, 35891, 3134, 1799582364479, '\x970093000500d3a6ee8850183007dbce05e1d7329196a177cf3a17ee132a1ec579cc95cc95ce005da11d91950b9195c41e71756f726174652f6a6f62732f74686972642532306a6f622f737461746502005fc0919c01c41e71756f726174652f6a6f62732f74686972642532306a6f622f7374617465c5016a7b226e616d65223a227468697264206a6f62222c22646566696e6974696f6e223a7b226b696e64223a227363686564756c65222c2263726f6e223a2230203320312031202a222c22747a223a224575726f70652f5061726973222c22617474656d707473223a382c226261636b6f66665f73223a312e302c226a69747465725f73223a302e307d2c2267656e65726174696f6e223a312c22637572736f72223a313739393538323336342e323336363534352c2273747265616b5f7374617274223a313739393538323336342e323336363534352c2269735f706175736564223a747275652c226c6173745f74726967676572223a226d616e75616c2d3231356139633966222c227265636f72646564223a312c226c6173745f73756363657373223a313739393538323336342e302c226f776e6572223a2234343434326133613530636534396165222c226c6173745f656e646564223a313739393538323336342e3335363139327d0000c2c200c2c2c20090cf0ce8442fbfc35bb50001', false);
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 2171716727957811820, 0, '\x78019b7c9ee7858bfee42f1dfc70c61d0661062038c200178133268324ce310189b3c21de7181c18180e314e6840289c0000ee551e27');
+INSERT INTO quorate.quorate_snapshot VALUES ('retired', 0, 2171716727957811820, 1, '\x78019b3e01020014800488');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 1558683862859363551, 0, '\x78019b7c9efd67fc9555e6e1b9e7795eb8e8ef3f1cbdf50e83b08dd259c6f5e7b8cbd89c8f30c0c4f7c3185b27db3030309c63021267857bcf313830301c629cd00057b87502005c692408');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 1558683862859363551, 1, '\x78019b3e0108264d3aafd0d697357153feff296719dbc41b164c3a6f25fe4e584bee68255060bd76a3f65ca6434ae7795eb8e8ef3f1cbd958161c284430c0c0c87164c9800001ace1e09');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 1558683862859363551, 2, '\x7801cd564d6f2335186e2b7597dd76297b5a891528b540204833f67c662271401489c3f221c4a92b1439334e32cd643cd89e764b34ff01458af8277c5d38309cf903fc006e9c38c3eb994ed29649bbbb5a09d24335f66bfbf1f33eeff3fadbdf37eecf8b9d6124a43206678ac945b1b5f1f7f6f6e6c6bcd8ad86031ef34c2c8aed91602cd9dcda82a9f3156c9aaab345b151c5bf5cc5b3276924a264042b62aa98b8756bf3b7dd3f0e8d9f7f79fcddbc78ebab8c0b1836468267a9344eb99830210d7cf9375814afcc5042a70cf550b92fca7776961bfd342f5eaf373ae6036994216f9a183e0ca960ffc5af9be3cb1bb4600eb551c8865112a98827a83743932809e104198c5998c50ce603a167106e592d027fefc090fa1a063ecc044f99f11915918431aa94bebd44bd6e1b0d6830e1c3611fbe4807b7d17104b3427fe20ecedb68c41206972ecf24704426241710ebf9bed3352d97746cdf337dbf8da4128c4efa7005a11a0322d94f692619a05622636d1453a9fa4a44a311832dd19426198d0f027768771de60152c1022e42bd008e2ea36516044c6ab02b00809a9f024ad86210523a183266fb816b8521813dca652ca976592d724d6c122bdf43dba009736d424e20c1707769508b1132f0c3c00b1d42420c49326628157c24e8144ebe3a0f278ff94a02ff9f0c4e79a916104e96a65ca84ec0a729247810c5913aeb5494037a099513b03ea82b98c80cae4820cb8e63ba403764f29482109311ea0d692c2197432ea6a09b8b728140988cb5c2b49cf2bd3d5d9afb8d5ccb3115a15ceafff615fd57d380aab9040048cc14881f044a5530ee67291c08772877453df369856cd9c4be5ec955c44a98a656d819cf40f23328012e583f02bdfa16c66ed7f46ddf8415d8723ca8453e61509f3eee9aaedf253e50e9db2e40a3e154579d5e7669cecef7f6b53c9deb285bafd0e2af1725d0e7e0f7bf96d9bb35673107f92d4d567f5d356c6f518c6650ad127288823862890221a53a8da6e37a6092324a0270f30b9e63756d9f60984a9980e469436aa3131a67daf4e9479fe3e0909f3c328fd220f9047f7a3c3afdf8f0fdf7507efba5adbaa17c3f2f703346c9a6341d8392ae02f517c507cf0cd4f7b0bec212a799dfb9b36c463fcc0b7b0d08281d16425b6a628c2e8a47cf0e04ec03aa600584d89eddb55cdbcbefde5d22fa715ebc5a23121918efc5f68817c59f33a413533556edaa0618b97780c901c15f10d273fc9e498e8c7ff792ba4feac54d4bb4e5e9d6a5cbb029a0e312d0827b0471e7dda439aaec2b3a6ad566411ad55b0176aef455090b82c038c07fb568429ee81e7ede0eeb26993f7ca84df3b5464ace4d53f7a2fb9768a9ddb4b4bf03d3c04d24751cd7d4386f20468759be57465ecbcf2aee3a7e1cd7c656f7f9f98137862c5f39e51d5bb8d75263d61a6649a0df282dc1542612602f7ff0e046e2c88dc49135c4594f479c657955e40dc4d571d713e71162bf30e2c85ae2f6f735716fd78ad34fd26c5586215574402533a2e420e4d9402d8a6486d459aa355c8f81aa2ebe7f5bf522180f7806f6aadd92c721d3966b62dc71e04d1182893e463469417d7f098510e9b2b860b936ee3a3631f37bf734be37d6e083821af02746f56f51b025b66ae42ab2e5a87ea5c41cde33d0d06b64a44216320a9e00881b2039d8214ebebbbbb9f14df9fb079720f29d');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 1558683862859363551, 3, '\x78019b3e61eab4f33c2f5cf4f71f8ede768e552d860144481c5e70082ebc1d2eac852cbc032e6c8a2cbc132e6c812cbc0b2e6c05149e000200af3b3866');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 60, 1558683862859363551, 4, '\x7801ed58cd6f1b45148f9340a00d719ab44d93d0928ca880b2c97eafbd16370a3724240e1c2a648d77c7f6d6ce8e9999a50dd1fe0d448a56dcf83710e2a3482c670e5cb970e36fe0c41b7f7b1b7f25aa1455d8076766dfccce7beff77ebf37f9f6f4f4af85f7ced2d56ac0b8503ddaa411cbfd9a99584cd22546fc5c2eb770965eeb98d6684896c07068b89ca4cb9cd2706949da5defd891a396387e050cbbe3cab1205c8ed7bacf9fb6021684b55761eafd2f23cab0206a937a0daeb60dee1b9a1ca9dae8a7b032a7fd6b49faf004d52917a884bc6640428114d40a7c54326ca75054100f428fa0925e705dbb68988e7e68162d57d7e0518bb0a340707818aface4fe58fde7a1faecb747df9fa5daf927e6e408b7ea9491ecb1ddd7e1d8d69845750c411ee32fbe060bdfe92dac311ab5b8fa84b206613cfb92ca75b07dbb67cb0516d12098341215fa54edfcac82e1bb630c7d2c700573a206e1814fa38a78038c3feb193fa695c19e30e89f059b44d72baeef157c5bd77d4dadf81857aa8458aee798beaf674f4bd6605f63ecbe5f8183010db99add380fcbee8d5d26bd26d2c43ed78443ac7dae4edc7c7fd2cafefe073dab51cc765f300a5a5d5b87134ddff746927e7782427c047044ed2ad8ebec0788f549350803012141a513d4084200b0846ead4904cc29c8c3c2ab97a3162a6980e9b69f00f15841351212a8aef64a1dec22c6291bc1bbe5164c4bb76099600437cae024837219aa88ae459ccfcb12ff6092eff78d8f3b6f3f30e04f2d9376ddd88050ccb1411637bab939532c6f26e90f573a960ac23e908b209048572b1a8e5bd45dc3d15ccb8af337162f1be65b491acccb7bb6addb66c11ee63d058554001c4f5087740074d9c24671bcb1d127c79f2f99dddb173bb76398237c3ddbb93737fbe7fee52cbddb83358b80777a2ad4abe8ad9960b795a4ff5e71d835f131a8804c29172055652985aea9694ed1702dd70026d04cbba020411b04c866149b0e10ca04dcde5c02dc4e61e73b49fa67264420246329ceab133f6a12c9704c921fd2f6cc3d1dbe0f604a7c0d131f458cb688fa29660187390c3505cd07a83620a282bd06ad56cb52c30f81181fcb8a6372a81d6ab392a3e1ba93b9110cbad4f8a087a15159904a99d104771b003525543bc9ef39ebe58b95826485a1d223806037bd80c121b981440916d46a04740a1de130c2cd03cfa95a459b1450fc85829a988bf20493fc1d49a03bbd648c14743b17bbd383bf0bc1fffbffe08f065fd601340752b486f2e5e8d0493b201c83da834ea33b904c731e97d8a63210954e67de69c9a18627bc249e21ff0aa24fa0e9394fac1414f0729d34c101c12212e7772465cd51b66f26e987f30aaba3d945e9eed07d627bbb2f3dcf5e4c7f7d3749d7ba379e6e5cd7d6faeffc712e997ebe8bbb97a4dfcc1b850bb6170aaa635e6644442c94b893698350325a6937b53d2e8f376e2df66e68976d42deba987717694266f56ef376df3b6855e6bb7dec25e92773274bb334a30077823e660ddd2a5845d3b10af1fa7a1f483f4de99bf47d60dae9579f7d20db950cd95eadbb0f8816f128f3dbd42715e8c575515bcb4049535a030401fb3c13b097a08d9a2aedcfa5011a011e791ee1b2c51bfc0f075a88091ad0ee1f48d849e660916368866ec6f9dde58553f8fc07ad192385');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 3548332705338910466, 0, '\x78019b7cf9e5ba2b2f55a7556f39cff3c2457fffe1e8ad7718842b5cceb23d3cf79229f5f0110698f8491863ebe40a060686734c40e2ac70df3906070686438c131ae00ab74e000042d82797');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 3548332705338910466, 1, '\x78019b3e0108264f3aafd0d697357153feff296719dbc41b164c3aafd317f289773947db94b36cb7c00256e2ef84b5e48e5602051e863686ce653ae4729ee7858bfefec3d15b1918264c38c4c0c07068c18409009be026d2');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 3548332705338910466, 2, '\x7801d559db6edc44184e22a5c794003795a8808d69d54336eb99f17156ea054a90b82805216e4885a2597b76e364d75e7c681a22bf035a69c59b70bae15073cd0bf000dcc10ddcc23ff6dabbd9dabb4913d1925e543bf3cff89b6fbeff647ff5db823448aeb61d3f08e5d661c88361b2b4f0cff2f2e2c22059c9862dafeb45fe3059eef89cbb8b4b4b30355ac17bfdf070982c64f6af64f6fc49dff11db7032bba2ce4fe850b8bbfaefcbe25fff0f4d1d783e4f6e791e7c3b0dcf1bda81fc8079ebfcffd4046c7ff5ac3e4d523c9653d2e35a5745f29be7ab5d8e8fb936e44ec61f25ab151c02dcfb5a57863a3d82919246fe590f6bc5620a70fbb4510fc908310900e7f59dc2d7648676b3027d5259bb71dd7091dcf959a47d2be033b37a5c0dae576d4e5306ff962464235a586e1df3d180abf8081f722dfeb73f923e63b018cb130143c0652d3ac4b2d66ed7bedf60efcc20d5497f61c98f5c54fd440715dea7097037de933313c22f203cf075b8352cd248a8e1b2a3508a57529087dcef677e0087e586ae0043b7d16051c50877ec4eb529705e14ee83b9d0e872da51e7323d6ddb0f4b66a6adc00a43ed0e7db62013c3ab50e22cbe281003b0600a8bd0340095bb46cc65a6dce556ae98a6d63d8235dc6dd6c97f1229d20829578555a067591ca0b790c5281b307325338c62d6a5b86ad616c23b824f948eafb5ec7673d78f2f43c3c79d71b8be9e5b9c19e97aa058413f5fb9e1f362cafd7870b6e395d273c6c649403fa007cd0e23ba02e6b3f88e088186e59d3880e74c34d1e3010a2db919a6dd60de02edb9edf03dd4cca050c61b22b1426e414afae0a275f2be53ad865be1d14fabf38a5ff6c1a5095bb0000e9f210c40f0265a1b5bb13f5e18170867457a9494e2a6445c5ea6c256716636112a1b0432f02c91f810b783edf7140af54414837095529811548d10cf0456f9f837f5264129d9a98029554d5011ab37bc2ebc4b263736abcba26e4a9cda2ac5aa1c95fe725d0e7e0f745cbeced639c6571782ac8ee1522cba65f1e1f7d26ca9286a92b488728581165c706278cb28c32d36aeb226d8cc55c1d6589c80d7994d538b2116961ac51059ba6d8a334ca920635a90a2123c65b42c74af59d142a4696619aa84d5bb4a56aaccd20cea249194fcfc3b34771f665bbc417e701188b402b95b33d15692f4d3bc17f106a33b11a3ac4ce99724e2dc6ea3c63a835453953116a0d33c69b42a2fa4cd2aa559afc7d6e22fd5f05db4c6aeb396b5d0f727d51d18a5fd375b6314c3a47e0b201244cc9ea3adc0dc185fb2267124d37a0220d1cd782227ca2c0534c956204537dee43a614d55f5d7accba91a8d5d9fb1f236bcb7bfc806cf72df721fa70af73f0c1d6bbf7a5f8e2a5a5bc0ff86690a0728c01efb1fe2ea4ed69a074986c9e1a28359038428193c4972f1795ffb78344ad0001750ab7213d9531c686c983d303815a0d4a8e3110ac1aaaa9e8aa115fb95220fa6e90d48f232a1265091202949cf2eec0d315856a0a14550594b2bb531e763f2534dadef254b8bb0329be7bafb8bb9f0609ae0059757904bab9535e9e406a1a64122889d7d70baa7e9e28c332951754898859757bc43af5ed011215510cd1aea08c8c6faf5e2f203d1d246fe4c4f811f428939d241a267f1c49c2adb26e56143732f43cc606c21b187d827153a34d82b7e567dbaebca5148bcb9680c3a65d9ea858cb0c1a3a064fd6b7c16ed478955ba52d98b01a77a4208eac41879db3e890850530821a1b5a15e1f2b6e78a9a63d439e6fd647ce386487b6f965232ca7aa26d83ee7c82963c1da69dc206915119490d4d2702e71c628499428dd45274c195fc8ced66f1a3e92a52cce7e707daf1207d21909eb1869ab57097d7da916b8976bee6f330f25dc0185fbf3e97383c97385c419c7232e214c5c82ce71097dbcd26cec0583d37e27025716b6b82b81bc714578405e170e0857f8ee4362e4f4b8822851b4ed4e5b3d5960972065ba2fad6084a0554cdd6a8464fb93f1f37bc7f5f9052bce34a235341ca841fbe7e9c9893382280c5e979e65023cc349a2a6056a04ab71bd9cd6408c38b0f7c6e7aaa76444ae753273c710e7565ae28ce4ae7bb626aa66a27a20e5abbd46e26750419f80ce29a8a61d5aeb8b929a8bb93bba278911a8d33a2cd42d66201971d77c3f6a256384cdc23293cec8b74928f41809f7cff5bcb17c1b8e54550a78ab2d3ebda5cd4ae04a186066fc26ca8461f49ccad414ef90c72922332d444edaa2253533189af5d13f86e56e083dcd6f29ec8d97fc38417d8b2916964c5a878b7d6f5e02d1c540b39329c21b33983f40c884b206948c35abcb22220dd9d8254b86a7efc09cebc02d7b39c8de25bbeea0ca48902c85434a2c6b22c10deaa427862d646d8ce429b00a511acc78d86c0b4926d39f109e3f66d317e6d347efc1bc63b37c5378c7c4dfe11235bb13a5a31fd15e3ce9da2d0fbf1cbf4ef5f7488edc3');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 3548332705338910466, 3, '\x78019b3e61d6b4f33c2f5cf4f71f8ede768e552d860144481c5e70082ebc1d2eac852cbc032e6c8a2cbc132e6c812cbc0b2e6c852c7c00269c781659f8205cf812b2f021b8f03564e1c370e11bc8c247e0c2b781c21340000063696fce');
+INSERT INTO quorate.quorate_snapshot VALUES ('default', 120, 3548332705338910466, 4, '\x7801ed595b73db44146e9a404a9bc66dd27b689baa0d6d5a27d6ea2eb7e1d6c21b330c30c3301d26234beb448d231949a62d19fd063a93d1f0063f83e15a18542e4f3cc0232ff0c46f8017cedad2da962dcb7268279369f290687d76b57bf69cef7ce7f3270f1efcb1efaded70aa6a3aae57d2ed9add70c6be4b0cec0fc271071b636363fbb6c3832dd335dbc2e360d8f138118413ae6d5be3e3c4ee50cb0e6fd6bdfbcf8061f45cb9ef61973c4f479fdfab9b8e69ad3d0b43d73e68d88ee6e152cdd637dc52d3608163c95389edfe912773da1f08c25b5bccbaed7a4c99d16b26b63ca6c8d44d832973a2242b45c6352d1d336524abaaa870bc8496794550110b1fd5b1b3697a2e7ce84f4e8efd3af5f7add2c31f6e7fbe1db2fd77ece24dadbe6e3b38b96df539d8b69032695d0327a79c573b08132fc713d71cbb51774b776d67033b6ef2259543607b29b6753dcd6bb49d6937bc8a7dafd4fa33058657520c0dcdd32a9a8b4ba6b564d88d8a77188cdf8e8defd895f69af040f7a2f118a18a6ae8b2212264b0a58aa169952ac682aa4bbc61a0e46ef134accba5aefb211cd0b42db7945cb800d3cea54e23a7c6c444ec6be282af0db73470f10b8366d2f59762abee988d5ed01db4883d023bca5ef768107ebac558da268423d3cc82f9d67a10b106ae9a96e9814b98f216b3615a10c02474d76ad883b122a36b9ebebedaa833651662ba794e0871bfc8ac610b4376356722b06b38aeed74c5bba0cabc800498e63958db5885433a902e1d191159f8850249f11b83cebec0bdde7afb1207ffb2896b47dc0cb822c702c9b841fcec50be3c16845fec6a5f1619cd0070f1305ca4ca2a9ca42a48e524561504bf7074ff4edd7c3c08cdbcb8278a48e465b113f78a8c657b108e5b4c0b7420e89289cdf8fecc0c05c76f7678bb2746dbb7c4f15d783ddcbe6767e9bebfdd0ecfc661ed340077e22a1467f4c9a1c2ee6410feb3cbc3aea6dd872a40aed4f5a054ad9252a8f22c2b299c2aa81c2001cb8b7291f1ec0d0c60d31d9b1200ca80b83d360e719b81cea782f0b7848ba090a4429cbe8e8d460d13847308f831ec3c3f8fe0f72a0c791fc1c06b0dc7aee3d29b9a63ba30a6414e01f980aa0d1151d1f40dbb5a5d25357c1980f10ec938873cb2cbecb0e0c8a9ea606c0483081aafc631d45d1648a54cd404f534045486abce048fc684bde7ab2243328c29df86108cae1762b0a3dcc045798eb9b686a14e319b9ad5d06a4bba54151411cb8cff7e91a969aeb73ac0a4708a00e899f832ba12ba791773d9ce9f03e7fff9d4f9ddce277900e48014ad8efb92103069090a473bf78069440f0469fa6189c817db45a5c5cc5b941c7278c04bfc21eebfc8d87781f4f42b5645c67457d7710d0ee0390dec17ce10c8ca91b6cf07e1cdbc85556245851cb7a39f387d9a969e878f875f9f0dc2e9a8e389fc3a3d4ddff955ae32ddcbe2ce05e1c779bd3022bd2832eb9abbea60afe15824eec8b5812b1dbbd224b53196fb33c7f7c71dda4e49c8f9d14e370a0919f674b327e8e980aae4eb3ee683f08ddc97c50a2c27434f40639643822c28bc24c8fe91233490becee04de802206d76eb7301c0763201b6bbabf781a28575db319ad0472ad0e363512727009232a801030e7b37e1b03d40a3324b7bcf350011701bba8e5d42f1da1a0e50880135a0c91fb0d5baccf624896339c4fb85397201875db86fcb88c4b18b10c6dd23975aead8c58b4dd52b3226f2d802981eea787e21d2c7161688e554f4495320bb0ca6f1405321230385d82292c8aec05831a6322d5ed9b2e8af1971ea62de0957738b64dcb2c2f3aac8770204f21717292e7cbf1da2943da7a9645ce51a6c9c0a37899312344893c938bd08338793c93863096c17e2bd1141076432ead02e9d6c192c17d32c7b84b21258bf135b432e76ac4a382755ed745951d8aa5a512b82a855b592885983e52a08892a8f1425291e426b060bf3e90b53358b4dac8c60def9f479e4e898d848fd6da2ce77e0f2ccc0a9f40dcbb1599f4b053daebb35e2390e3635c4ca7c107e4621b075834f423083d897785696b8d4a6905af808919c5f1978fcc18a192f08e08d3c2b2425335e1487f3a714845fee6e7fa68a0fb2e2239ef47c791c95a4b5bc20e7569fb865152185654121a04c097a9f1ed52c99e4a09a090245cb9ff26dbcf78695d136aeb26296dcd767e3a24837fe7307516976d9144863dd4c1d2ef6d420fc77b7c7de4e389f42d4a614e58c04af44dad02cb02e07e1ef4927ed5ed2d7424109b221e57b85d82042c9c4d780349248f14c5488ca7588aa2c6fdd008a2cee417765c8671cd1397bb4314dd514bd2ae101f259db04950994cec555ab3bb19bd7b13284ff57c0ff7f3df57f4bbea4ceed276e411151440e280515cd4833431fd2143405547afab54ca682465f324041ebd865dc3df5e07f524143370874e549de17734b6864ef2c228cab5d64fdebd76919fae53131ef977a343496a52f7d94af68f7b28d9773cb4c23b38d61652641a632d38e39c92ba31d6f144e32ecf144851e0f984bceaee4d5dc321a2970b2c04b90d7346e3b64348ea3b1f463168f4237017187e8896e02e81e4882ee1350d268cb9351ed9b6dd3ffa6a465b12a950839593ce116b8ecbda4cbf600ad4ad3d23a403e71117db5b4269f18500dfa6a6904b05541e4241fad4cec7b003fff01b73f5498');
+ALTER TABLE ONLY quorate.quorate_head
+    ADD CONSTRAINT quorate_head_pkey PRIMARY KEY (store);
+ALTER TABLE ONLY quorate.quorate_log
+    ADD CONSTRAINT quorate_log_pkey PRIMARY KEY (store, slot);
+ALTER TABLE ONLY quorate.quorate_snapshot
+    ADD CONSTRAINT quorate_snapshot_pkey PRIMARY KEY (store, slot, writer, part);
