@@ -128,6 +128,7 @@ async def kill_a_source(world: World, transfer: Transfer) -> None:
     source.crash()
     await asyncio.sleep(1)
     source.restart()
+    await asyncio.sleep(0.1)  # the transfer may be over, and its check needs the source to listen
 
 
 async def lose_responses(world: World, transfer: Transfer) -> None:
