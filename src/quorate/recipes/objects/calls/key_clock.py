@@ -24,6 +24,11 @@ TIMEOUTS_S = 0.5, 5.0
 """Unless a quorum agrees, silent replicas get the first time, and the second if all are silent."""
 LOAD_WAIT_S = 0.2
 """Loading an object waits this long for a reading. After that, only new keys wait for it."""
+RECONNECTION_DELAY_S = 0.1
+"""After a reconnection, a reading begins this much later, unless a new key needs it.
+
+Its handshakes would otherwise compete with the calls that have waited for a failover.
+"""
 RECENT_S = 5.0
 """Keys may be deleted for this long after a reading."""
 READING_S = 3600.0
@@ -40,6 +45,7 @@ class KeyClock:
         self._target = core.target
         self._offset_s: float | None = None  # of the store's clock from the boot clock
         self._task: asyncio.Task[None] | None = None
+        self._timer: asyncio.TimerHandle | None = None
 
         # The latest attempt to read the clock.
         self._asked_at = -math.inf
@@ -113,8 +119,14 @@ class KeyClock:
         self._is_connection_new = True
         self._stop()  # that reading may be from before a pause, or may wait for a lost replica
         # After a failover, all clients connect at once. Those that only read must not add to that.
-        if (core := self._core()) is not None and (core.open_copies or self._offset_s is None):
+        if (core := self._core()) is None:
+            return
+        if self._offset_s is None:
             self._start()
+        elif core.open_copies:
+            self._timer = asyncio.get_running_loop().call_later(
+                RECONNECTION_DELAY_S, self.refresh, context=contextvars.Context()
+            )
 
     def _start(self) -> asyncio.Task[None] | None:
         """Return the task of the present reading or of a new one; None if the store needs none."""
@@ -125,6 +137,8 @@ class KeyClock:
         return self._task
 
     def _stop(self, _closed: object = None) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
         if self._task is not None:
             self._task.cancel()
             self._task = None
