@@ -1,7 +1,5 @@
 """The tables of the page on plain keys and on the sizing of a replica."""
 
-from statistics import median
-
 from docsite.markup import span, table
 from docsite.results import Parts, Row, grouped, load_result, table_of
 
@@ -14,7 +12,6 @@ def parts() -> Parts:
         "throughput": _throughput(),
         "sizing": _sizing(),
         "large_store": _large_store(),
-        "transfers": _transfers(),
         "etcd": _etcd_api(),
     }
 
@@ -88,24 +85,6 @@ def _large_store() -> str:
     }
     size = f"{store['keys']:,} keys of {store['value_bytes']:,} bytes"
     return table(("", size), ((name, text.format_map(store)) for name, text in figures.items()))
-
-
-def _transfers() -> str:
-    """Tabulate the median of each transfer, with a column for each system."""
-    rows = load_result("transfers")["rows"]
-    names = {
-        row["system"]: f"{'etcd' if row['system'] == 'etcd' else 'Quorate'} {row['version']}"
-        for row in rows
-    }
-    lines = []
-    settings = grouped(rows, "keys", "value_bytes", "round_trip_ms")
-    for (keys, value_bytes, round_trip_ms), runs in settings.items():
-        setting = f"{keys:,} × {value_bytes:,} bytes", f"{round_trip_ms:g} ms"
-        systems = grouped(runs, "system")
-        for transfer, field in ("backup", "backup_s"), ("empty replica", "replica_s"):
-            times_s = (median(run[field] for run in systems[it]) for it in names)
-            lines.append((*setting, transfer, *(f"{it:.1f} s" for it in times_s)))
-    return table(("keys", "round trip", "transfer", *names.values()), lines)
 
 
 def _etcd_api() -> Parts:
