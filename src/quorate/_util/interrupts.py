@@ -32,9 +32,14 @@ def reraise_interrupt(error: BaseException) -> None:
         caught_in = context.__traceback__.tb_frame
         if caught_in not in frames:
             return
-        if to_raise is error and caught_in.f_globals.get("__name__", "").startswith("quorate."):
+        if to_raise is error and is_own_frame(caught_in):
             to_raise = context
         error = context
+
+
+def is_own_frame(frame: FrameType) -> bool:
+    """Check whether a frame runs Quorate's own code."""
+    return str(frame.f_globals.get("__name__")).startswith("quorate.")
 
 
 def is_from_signal_handler(error: BaseException) -> bool:

@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from types import FrameType
 from typing import cast
 
+from quorate._util.interrupts import is_own_frame
 from quorate.recipes.jobs.errors import GiveUp, RetryAfter, wait_in_seconds
 from quorate.store.api.errors import Fenced, LockLost
 
@@ -144,4 +145,4 @@ def _chain(error: BaseException | None) -> Iterable[BaseException]:
 
 def _frames_of_program(error: BaseException) -> set[FrameType]:
     frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
-    return {it for it in frames if not str(it.f_globals.get("__name__")).startswith("quorate.")}
+    return {it for it in frames if not is_own_frame(it)}
